@@ -39,9 +39,14 @@ class BrokerService {
         }
     }
 
+    /** Returns the broker's settings, which several parts of a start need. */
+    static BrokerConfig configOf(ServerConfig settings) {
+        return settings.parsed(BrokerConfig.class, () -> BrokerConfig.parse(settings.broker()));
+    }
+
     /** Leaves out the settings that only HTTPS reads, or the broker would refuse them. */
     private BrokerConfig config() {
-        BrokerConfig config = settings.brokerConfig();
+        BrokerConfig config = configOf(settings);
         if (config.usesTls() || !HttpPlan.of(settings).hasHttps()) {
             return config;
         }

@@ -110,7 +110,8 @@ class ConnectService {
 
     private boolean mayHavePeers() {
         return !"false".equalsIgnoreCase(settings.connect().get(GroupSettings.ENABLE))
-                && (!settings.has(Role.BROKER) || settings.brokerConfig().describesCluster());
+                && (!settings.has(Role.BROKER)
+                        || BrokerService.configOf(settings).describesCluster());
     }
 
     static WorkerConfig workerConfig(ServerConfig settings, String bootstrapServers) {
@@ -123,7 +124,7 @@ class ConnectService {
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
         if (settings.has(Role.BROKER)) {
             // The name has no number of a partition, so the broker leaves the folder alone.
-            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> settings.brokerConfig()
+            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> BrokerService.configOf(settings)
                     .logDirs()
                     .get(0)
                     .resolve("jobs")

@@ -28,7 +28,8 @@ record HttpPlan(List<HttpListener> listeners, boolean hasLogins, ConsoleAccess c
                         Stream.ofNullable(RegistrySettings.of(settings).listener()))
                 .toList();
         boolean hasLogins = settings.httpLogins()
-                .orElseGet(() -> settings.hasNode() && settings.brokerConfig().controlsAccess());
+                .orElseGet(() ->
+                        settings.hasNode() && BrokerService.configOf(settings).controlsAccess());
         var plan = new HttpPlan(listeners, hasLogins, ConsoleAccess.of(settings, hasLogins));
         UnenforcedHttpSettings.check(settings, plan.hasHttps());
         return plan;

@@ -68,7 +68,7 @@ final class HttpSecurity implements AutoCloseable {
 
     /** The file of a Kafka node has no say about HTTP, so such a node starts, with its routes closed. */
     private void checkThatUsersCanLogIn() {
-        if (!saslListeners(() -> settings.brokerConfig().endpoints()).isEmpty()) {
+        if (!saslListeners(() -> BrokerService.configOf(settings).endpoints()).isEmpty()) {
             return;
         }
         String remedy = (settings.has(Role.BROKER)

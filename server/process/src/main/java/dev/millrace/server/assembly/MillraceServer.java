@@ -101,7 +101,7 @@ public final class MillraceServer implements AutoCloseable {
         if (settings.setsRoles()) {
             return settings;
         }
-        BrokerConfig broker = settings.brokerConfig();
+        BrokerConfig broker = BrokerService.configOf(settings);
         Logger log = LoggerFactory.getLogger(MillraceServer.class);
         if (broker.describesCluster()) {
             log.info("This node of a cluster runs no connectors: add connect to process.roles to run them");
@@ -122,7 +122,7 @@ public final class MillraceServer implements AutoCloseable {
      */
     public static void check(ServerConfig settings) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
-            BrokerConfig broker = settings.brokerConfig();
+            BrokerConfig broker = BrokerService.configOf(settings);
             if (settings.has(Role.BROKER) && settings.has(Role.SCHEMAS)) {
                 new OwnListener(settings, broker.endpoints()).addresses();
             }
@@ -157,8 +157,9 @@ public final class MillraceServer implements AutoCloseable {
         if (file.equals("stderr") || (file.isEmpty() && !settings.hasNode())) {
             return Optional.empty();
         }
-        return Optional.of(
-                () -> file.isEmpty() ? settings.brokerConfig().logDirs().get(0).resolve("audit.log") : Path.of(file));
+        return Optional.of(() -> file.isEmpty()
+                ? BrokerService.configOf(settings).logDirs().get(0).resolve("audit.log")
+                : Path.of(file));
     }
 
     /** Returns the settings of the Connect worker of such a server. */

@@ -1,6 +1,5 @@
 package dev.millrace.server.config;
 
-import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
@@ -13,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +178,7 @@ public final class ServerConfig {
     private static final Map<String, String> WITHOUT_FILE = Map.of("group.initial.rebalance.delay.ms", "0");
 
     private final SmallRyeConfig source;
-    private @Nullable BrokerConfig brokerConfig;
+    private final Map<Class<?>, Object> parsed = new ConcurrentHashMap<>();
     private final Set<Role> roles;
 
     private ServerConfig(SmallRyeConfig source) {
@@ -286,12 +287,9 @@ public final class ServerConfig {
         return has(Role.BROKER) || has(Role.CONTROLLER);
     }
 
-    /** Returns the broker's settings, parsed at the first call: several parts of a start need them. */
-    public synchronized BrokerConfig brokerConfig() {
-        if (brokerConfig == null) {
-            brokerConfig = BrokerConfig.parse(broker());
-        }
-        return brokerConfig;
+    /** Returns the typed settings of a part, which are parsed at the first call. */
+    public <T> T parsed(Class<T> type, Supplier<T> parser) {
+        return type.cast(parsed.computeIfAbsent(type, missing -> parser.get()));
     }
 
     /** Returns the settings of the broker: all that belong to no other part. */
