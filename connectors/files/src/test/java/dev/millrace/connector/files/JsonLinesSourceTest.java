@@ -210,4 +210,20 @@ class JsonLinesSourceTest {
                         "{'a':{'at':'2026-03-01T09:00:00Z'},'zip':'10.50'}",
                         "2 field a.at has more than 3 digits after the second");
     }
+
+    @Test
+    void leaves_out_all_below_an_excluded_folder() throws Exception {
+        for (String name : List.of("a/_temporary/0", "a/b")) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve(name)).resolve("a.json"), "{\"in\":\"" + name + "\"}");
+        }
+        assertThat(Worker.texts(worker.read(
+                        new JsonLinesSourceConnector(),
+                        folder,
+                        "input.path.walk.recursively",
+                        true,
+                        "input.path.walk.exclude",
+                        "_temporary")))
+                .containsExactly("{'in':'a/b'}");
+    }
 }

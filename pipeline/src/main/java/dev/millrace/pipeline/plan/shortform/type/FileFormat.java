@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The formats of files, with their connectors and extensions. */
 public enum FileFormat {
-    CSV("csv.Csv", "csv|tsv|tab|psv|txt", "(?i).*\\.(csv|tsv)(\\.gz)?"),
+    CSV("csv.Csv", "csv|tsv|tab|psv|txt", "(?i).*\\.(csv|tsv)(\\.gz|\\.zst)?"),
     JSONL("files.JsonLines", "jsonl|ndjson|json", "(?i).*\\.(jsonl|ndjson|json)(\\.gz|\\.zst)?"),
     PARQUET("files.Parquet", "parquet", "(?i).*\\.parquet");
 

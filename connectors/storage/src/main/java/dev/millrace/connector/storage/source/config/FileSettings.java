@@ -28,6 +28,7 @@ public final class FileSettings {
     public static final String PROCESSING_EXTENSION = "processing.file.extension";
     static final String SORT_ATTRIBUTES = "files.sort.attributes";
     static final String WALK_RECURSIVELY = "input.path.walk.recursively";
+    static final String WALK_EXCLUDE = "input.path.walk.exclude";
     static final String METADATA_LOCATION = "metadata.location";
     static final String TIMESTAMP_MODE = "timestamp.mode";
 
@@ -170,6 +171,12 @@ public final class FileSettings {
                         false,
                         ConfigDef.Importance.LOW,
                         "Whether the folders of input.path include the folders below them.")
+                .define(
+                        WALK_EXCLUDE,
+                        ConfigDef.Type.LIST,
+                        List.of(),
+                        ConfigDef.Importance.LOW,
+                        "The names of folders that such a walk leaves out.")
                 .define(
                         METADATA_LOCATION,
                         ConfigDef.Type.STRING,

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the files of {@code input.path}. All paths are absolute and normalized, because they identify files in stored
@@ -121,13 +122,19 @@ public final class InputFiles {
     private List<Location> folder(Location top) throws IOException {
         List<Location> files = new ArrayList<>();
         for (Location folder : config.walksRecursively() ? top.foldersBelow() : List.of(top)) {
-            for (Location child : folder.children()) {
+            for (Location child : isExcluded(folder, top) ? List.<Location>of() : folder.children()) {
                 if (isInput(child) && child.isFile()) {
                     files.add(child);
                 }
             }
         }
         return files;
+    }
+
+    private boolean isExcluded(@Nullable Location folder, Location top) {
+        return folder != null
+                && !folder.equals(top)
+                && (config.excludedFolders().contains(folder.name()) || isExcluded(folder.parent(), top));
     }
 
     private boolean isWanted(Location file) throws IOException {

@@ -5,6 +5,7 @@ import dev.millrace.connector.storage.source.file.FileOrder;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.values.SettingException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -106,6 +107,10 @@ public final class SourceConfig {
 
     boolean walksRecursively() {
         return settings.getBoolean(FileSettings.WALK_RECURSIVELY);
+    }
+
+    List<String> excludedFolders() {
+        return settings.getList(FileSettings.WALK_EXCLUDE);
     }
 
     public boolean hasMetadataHeaders() {
