@@ -205,6 +205,11 @@ class PartitionLogCorruptionTest {
         reads_return_no_corrupt_batch_and_skip_no_valid_one(seed, closed);
     }
 
+    @Test
+    void reports_a_far_offset_in_an_earlier_batch_instead_of_returning_nothing() throws IOException {
+        reads_return_no_corrupt_batch_and_skip_no_valid_one(8376967, true);
+    }
+
     private static void assertStatesRemedy(IOException e, String damaged) {
         assertThat(e)
                 .isInstanceOf(LogCorruptException.class)

@@ -67,7 +67,8 @@ final class SegmentReader {
             }
             if (to <= from) {
                 if (offset < limit) {
-                    ensureReaches(open, from, end, limit);
+                    // The end lies before the start if an earlier batch claims an offset beyond the limit.
+                    ensureReaches(open, to, end, limit);
                 }
                 return SegmentSlice.empty(offset);
             }
