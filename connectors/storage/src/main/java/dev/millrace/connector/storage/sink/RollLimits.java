@@ -4,7 +4,7 @@ package dev.millrace.connector.storage.sink;
  * Decides when a file is finished.
  *
  * @param records the number of records; 0 for any
- * @param bytes the size
+ * @param bytes the size, at most that which the store allows
  * @param ageMs the time since the file's first record
  * @param idleMs the time since the partition's last record; 0 for any
  */

@@ -35,7 +35,7 @@ final class TableFile implements PartitionOutput {
     private final LastRows rows;
 
     /** The first row decides both. */
-    private @Nullable RecordColumns layout;
+    private @Nullable RecordColumns columns;
 
     private @Nullable String target;
 
@@ -113,11 +113,11 @@ final class TableFile implements PartitionOutput {
         if (record.value() == null) {
             return new LastRows.Entry(key, NO_TEXT, 0);
         }
-        if (layout == null) {
-            layout = config.recordColumns().withKeyOf(record);
+        if (columns == null) {
+            columns = config.recordColumns().withKeyOf(record);
         }
         return new LastRows.Entry(
-                key, encoder.encode(record, layout), encoder.layout().width());
+                key, encoder.encode(record, columns), encoder.layout().width());
     }
 
     /** Returns whether the file has later records than this task has read. */

@@ -151,7 +151,7 @@ public final class FileRecords implements Closeable {
                 name,
                 look.path(),
                 look.id(),
-                file.hasRows() ? file.position(atEnd && file.endIsFinal()) : null,
+                file.hasPosition() ? file.position(atEnd && file.endIsFinal()) : null,
                 skipped,
                 look.modified().toMillis(),
                 look);

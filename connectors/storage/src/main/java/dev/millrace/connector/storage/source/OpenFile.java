@@ -148,7 +148,7 @@ public final class OpenFile implements Closeable {
     }
 
     /** Returns whether the file has come far enough to have a position. */
-    boolean hasRows() {
+    boolean hasPosition() {
         return cursor != null;
     }
 

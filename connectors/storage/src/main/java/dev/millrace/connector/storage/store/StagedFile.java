@@ -15,6 +15,6 @@ public interface StagedFile {
     /** Makes the contents durable, and returns the file's entry for a manifest. */
     Manifest.Move complete() throws IOException;
 
-    /** Releases the resources of a file that is given up. */
+    /** Releases the resources of an unfinished file. */
     void abandon() throws IOException;
 }

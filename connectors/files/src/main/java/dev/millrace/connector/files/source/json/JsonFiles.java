@@ -29,7 +29,7 @@ final class JsonFiles {
                 settings.recordsField());
     }
 
-    /** @throws ConnectException for one that is not supported */
+    /** @throws ConnectException for an unsupported charset */
     static FileEncoding encoding(SourceFile file) {
         try {
             return file.head().encoding(UTF_8);

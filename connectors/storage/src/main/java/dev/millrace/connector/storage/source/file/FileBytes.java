@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /** The bytes of an open file, uncompressed. One thread at a time. */
 public interface FileBytes extends Closeable {
 
-    /** Opens a file. One that begins as gzip or zstd does is uncompressed while it is read, whatever its name. */
+    /** Opens a file. Its first bytes, not its name, tell whether it is read as gzip or zstd. */
     static FileBytes open(Location path) throws IOException {
         SeekableByteChannel channel = path.open();
         try {

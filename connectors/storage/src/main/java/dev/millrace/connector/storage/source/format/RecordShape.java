@@ -79,7 +79,7 @@ public final class RecordShape {
     }
 
     /**
-     * The record's time in milliseconds since the epoch, or null to leave it to whoever writes the record.
+     * Returns the record's time in milliseconds since the epoch, or null to leave it to the producer.
      *
      * @throws MalformedRowException for a time before the epoch: a record can't have one
      */

@@ -112,7 +112,7 @@ final class Traits {
         return (traits & PRINTED_FLOAT) != 0 && fitsFloat64(traits) ? "float64" : "decimal";
     }
 
-    /** Returns traits that give this type, and with any further value one that is at least as wide. */
+    /** Returns the traits of a type. Further values can only widen it. */
     static long ofType(String name) {
         return switch (name) {
             case "null" -> 0;
