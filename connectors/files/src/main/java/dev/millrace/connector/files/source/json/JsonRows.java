@@ -1,5 +1,6 @@
 package dev.millrace.connector.files.source.json;
 
+import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
@@ -60,10 +61,11 @@ final class JsonRows implements RowCursor {
 
     @Override
     public boolean next() throws IOException {
-        current = frames.next();
+        Parsed<Struct> parsed = schema == null ? null : schema.tryDecode(frames);
+current = parsed == null ? frames.next() : parsed.frame();
         if (current != null && schema != null) {
             try {
-                value = decode(current, schema);
+                value = parsed == null ? decode(current, schema) : parsed.value();
                 shape = schema.shape();
                 failure = null;
             } catch (MalformedRowException e) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.files.source.json;
 
+import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
@@ -54,11 +55,7 @@ final class JsonSurvey {
     void ofFile(Location path, @Nullable FramePosition position) throws UnavailableException {
         bytesLeft -= path.isRemote() ? OBJECT_BYTES : 0;
         try (SourceFile file = SourceFile.open(path, settings.files())) {
-            RecordFrames frames = JsonFiles.frames(file, settings, position);
-            for (Frame frame = frames.next(); frame != null && bytesLeft > 0; frame = frames.next()) {
-                bytesLeft -= frame.length();
-                observe(path, frame);
-            }
+            ofRecords(path, JsonFiles.frames(file, settings, position));
         } catch (UnavailableException e) {
             throw e;
         } catch (IOException | KafkaException e) {
@@ -67,7 +64,18 @@ final class JsonSurvey {
         }
     }
 
-    private void observe(Location path, Frame frame) {
+    private void ofRecords(Location path, RecordFrames frames) throws IOException {
+    Frame.Reading<Boolean> isHeld = types::hold;
+    while (bytesLeft > 0) {
+        Parsed<Boolean> parsed = frames.tryParse(isHeld);
+        Frame frame = parsed == null ? frames.next() : parsed.frame();
+        if (frame == null) { return; }
+        bytesLeft -= frame.length();
+        if (parsed == null || !parsed.value()) { observe(path, frame); }
+    }
+}
+
+private void observe(Location path, Frame frame) {
         try {
             for (String field : types.observe(frame)) {
                 String name = Printable.line(field);

@@ -1,5 +1,9 @@
 package dev.millrace.connector.files.source.json;
 
+import dev.millrace.connector.files.source.json.frame.FrameParser;
+import dev.millrace.connector.files.source.json.frame.Parsed;
+import dev.millrace.connector.files.source.json.frame.RecordFrames;
+import java.io.IOException;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.type.DetectedTypes;
@@ -47,7 +51,10 @@ final class TopicSchema {
         return stored;
     }
 
-    /** Returns null for a record that needs {@link #extend}. */
+    /** Decodes the next record in one pass. Returns null if it is left for {@link #decode}. */
+@Nullable Parsed<Struct> tryDecode(RecordFrames frames) throws IOException { return needsSurvey || isRestored ? null : frames.tryParse(decoder); }
+
+/** Returns null for a record that needs {@link #extend}. */
     @Nullable
     Struct decode(Frame record) throws MalformedRowException, UnavailableException {
         if (needsSurvey || isRestored) {
@@ -55,7 +62,7 @@ final class TopicSchema {
             needsSurvey = false;
             isRestored = false;
         }
-        return decoder.decode(record);
+        return FrameParser.read(record, decoder);
     }
 
     /** Extends the types by a record. They take effect with {@link #decodeExtended}. */
@@ -70,7 +77,7 @@ final class TopicSchema {
 
     Struct decodeExtended(Frame record) throws MalformedRowException {
         settle(false);
-        return Objects.requireNonNull(decoder.decode(record), "the types hold each record that they have observed");
+        return Objects.requireNonNull(FrameParser.read(record, decoder), "the types hold each record that they have observed");
     }
 
     private void settle(boolean isComplete) {

@@ -24,9 +24,9 @@ public record Frame(
 
     static final String NO_OBJECT = "is no JSON object";
 
-    /** Reads an object from its first token. */
+    /** Reads a value from its first token to its last. Returns null, at any token, to decline it. */
     public interface Reading<T> {
-        T of(JsonParser json) throws IOException, ValueException;
+        @Nullable T of(JsonParser json) throws IOException, ValueException;
     }
 
     public String text() {

@@ -11,15 +11,14 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.values.JsonReader;
 import dev.millrace.connector.values.ValueException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Parses one record after the other with the same parser: making one takes as long as a short record. One thread. */
+/** Parses a record whose end is known, and explains a failure. */
 public final class FrameParser {
 
-    private static final JsonFactory JSON = JsonFactory.builder()
+    static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CHARSET_DETECTION)
             .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -28,37 +27,16 @@ public final class FrameParser {
                     .build())
             .build();
 
-    /** Has the bytes of the current record. The parser reads no further than an object's end. */
-    private static final class Input extends ByteArrayInputStream {
+    private FrameParser() {}
 
-        Input() {
-            super(new byte[0]);
-        }
-
-        void show(Frame record) {
-            buf = record.bytes();
-            pos = record.start();
-            count = record.start() + record.length();
-        }
-    }
-
-    private final Input input = new Input();
-    /** Null after a record that was not read to its end. */
-    private @Nullable JsonParser ready;
-
-    /** Parses a record. The reason of a failure has none of its values. */
-    public <T> T read(Frame record, Frame.Reading<T> reading) throws MalformedRowException {
+/** Parses a record. The reason of a failure has none of its values. */
+    public static <T> @Nullable T read(Frame record, Frame.Reading<T> reading) throws MalformedRowException {
         if (record.problem() != null) {
             throw new MalformedRowException(record.problem(), record.text());
         }
-        try {
-            input.show(record);
-            JsonParser json = ready == null ? JSON.createParser(input) : ready;
-            ready = null;
+        try (JsonParser json = JSON.createParser(record.bytes(), record.start(), record.length())) {
             json.nextToken();
-            T value = readWhole(reading, json);
-            ready = json;
-            return value;
+            return readWhole(reading, json);
         } catch (ValueException e) {
             throw new MalformedRowException(e.getMessage());
         } catch (StreamConstraintsException | NumberFormatException e) {
@@ -72,7 +50,7 @@ public final class FrameParser {
     }
 
     /** A broken syntax is the cause to name, also after a value that does not fit. */
-    private static <T> T readWhole(Frame.Reading<T> reading, JsonParser json) throws IOException, ValueException {
+    private static <T> @Nullable T readWhole(Frame.Reading<T> reading, JsonParser json) throws IOException, ValueException {
         try {
             return reading.of(json);
         } catch (ValueException e) {

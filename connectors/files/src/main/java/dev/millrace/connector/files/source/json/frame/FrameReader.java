@@ -23,7 +23,8 @@ public final class FrameReader {
 
     private final TextWindow text;
     private final ObjectScan scan;
-    private final Rules rules;
+    private final WindowParser parser;
+private final Rules rules;
     private boolean isInArray;
     private boolean isDone;
     private FramePosition position;
@@ -32,7 +33,8 @@ public final class FrameReader {
     public FrameReader(ReadableByteChannel channel, Charset charset, FramePosition position, Rules rules) {
         this.text = new TextWindow(channel, charset, position.offset(), position.lines());
         this.scan = new ObjectScan(text, rules.bytesMax());
-        this.rules = rules;
+        this.parser = new WindowParser(text);
+this.rules = rules;
         this.position = position;
         this.isInArray = position.isInArray();
     }
@@ -45,14 +47,24 @@ public final class FrameReader {
     /** Returns null when there is no further complete record. */
     @Nullable
     Frame next() throws IOException {
-        Frame frame = isDone ? null : read();
+        parser.reset();
+Frame frame = isDone ? null : read();
         if (frame == null) {
             isDone = true;
         } else {
-            position = new FramePosition(text.offset(), text.lines(), isInArray, 0);
-        }
-        return frame;
-    }
+            markPosition(); } return frame; }
+
+/** Implements {@link RecordFrames#tryParse}. */
+<T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
+    if (isDone || skipToRecord() != '{') { return null; }
+    T value = parser.read(reading);
+    if (value == null || parser.length() > rules.bytesMax() || !standsAlone(parser.length())) { parser.reset(); return null; }
+    Frame frame = object(parser.length(), parser.spansLines());
+    markPosition();
+    return new Parsed<>(frame, value);
+}
+
+private void markPosition() { position = new FramePosition(text.offset(), text.lines(), isInArray, 0); }
 
     private @Nullable Frame read() throws IOException {
         int first = skipToRecord();
@@ -71,8 +83,7 @@ public final class FrameReader {
                 rules.endIsFinal() ? malformed("lacks a closing quote or bracket", false) : null;
             case ObjectScan.BROKEN -> malformed("lacks a closing quote or bracket", false);
             default ->
-                isInArray || standsAlone(length)
-                        ? object(length)
+                standsAlone(length) ? object(length, scan.spansLines())
                         : malformed("has text after the end of its object", false);
         };
     }
@@ -80,13 +91,11 @@ public final class FrameReader {
     private int skipToRecord() throws IOException {
         while (true) {
             int c = text.peek(0);
-            if (TextWindow.isSpace(c) || c == ',' || c == RECORD_SEPARATOR || c == DOS_END_OF_FILE) {
-                text.skip(1);
+            if (TextWindow.isSpace(c)) { text.skip(1); } else if (c == ',' || c == RECORD_SEPARATOR || c == DOS_END_OF_FILE) { text.erase(1);
             } else if (isInArray ? c == ']' : c == '[' && opensRecords()) {
-                isInArray = !isInArray;
-                text.skip(1);
+                isInArray = !isInArray; text.erase(1);
             } else if (isByteOrderMark(0)) {
-                text.skip(MARK_BYTES); // Files that were joined have several.
+                text.erase(MARK_BYTES); // Files that were joined have several.
             } else {
                 return c;
             }
@@ -107,18 +116,19 @@ public final class FrameReader {
         return c == '{' || c == ']' || c == TextWindow.END;
     }
 
-    /** Returns whether only another object follows in an object's line. Else a stray brace has ended it early. */
+    /** Returns false if text follows in the line of an object outside arrays: a stray brace has then ended it early. */
     private boolean standsAlone(int length) throws IOException {
-        int next = length;
+        if (isInArray) { return true; }
+int next = length;
         while (next - length < rules.bytesMax() && (TextWindow.isBlank(text.peek(next)) || text.peek(next) == ',')) {
             next++;
         }
         return text.peek(next) < ' ' || text.peek(next) == '{' || isByteOrderMark(next);
     }
 
-    private Frame object(int length) {
+    private Frame object(int length, boolean spansLines) {
         var frame = new Frame(text.array(), text.start(), length, text.offset(), text.lines() + 1, null);
-        if (scan.spansLines()) {
+        if (spansLines) {
             text.skip(length);
         } else {
             text.skipInLine(length);

@@ -31,7 +31,20 @@ public final class RecordFrames {
         return position;
     }
 
-    /** Returns null when there is no further complete record. */
+    /**
+ * Reads the next record in one pass, which succeeds for most valid records outside envelopes. Its frame is the same as from {@link #next}.
+ *
+ * @param reading without side effects, since it may also see a malformed record
+ * @return null if the record is left for {@link #next}, or there is none
+ */
+public <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
+    if (recordsField != null) { return null; }
+    Parsed<T> parsed = reader.tryParse(reading);
+    position = reader.position();
+    return parsed;
+}
+
+/** Returns null when there is no further complete record. */
     public @Nullable Frame next() throws IOException {
         while (taken >= enclosed.size()) {
             beforeEnvelope = reader.position();
@@ -53,8 +66,7 @@ public final class RecordFrames {
     /** An object without the field is a record itself. */
     private List<Frame> open(Frame envelope) {
         try {
-            // A new parser counts bytes and lines from the envelope's start.
-            return new FrameParser().read(envelope, json -> {
+            List<Frame> inField = FrameParser.read(envelope, json -> {
                 List<Frame> records = new ArrayList<>();
                 boolean hasField = false;
                 for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
@@ -65,8 +77,8 @@ public final class RecordFrames {
                     }
                     json.skipChildren();
                 }
-                return hasField ? records : List.of(envelope);
-            });
+                return hasField ? records : null; });
+return inField == null ? List.of(envelope) : inField;
         } catch (MalformedRowException e) {
             return List.of(new Frame(
                     envelope.bytes(),

@@ -1,5 +1,6 @@
 package dev.millrace.connector.files.source.json.frame;
 
+import java.util.Arrays;
 import dev.millrace.connector.storage.text.CharsetBytes;
 import dev.millrace.connector.storage.text.Utf16Channel;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class TextWindow {
     private boolean isInIndent = true;
     private boolean isAfterReturn;
     private boolean hasEnded;
+private long version;
 
     TextWindow(ReadableByteChannel channel, Charset charset, long offset, long lines) {
         this.isUtf16 = CharsetBytes.isUtf16(charset);
@@ -57,6 +59,7 @@ final class TextWindow {
     }
 
     private void fill() throws IOException {
+version++;
         if (limit == bytes.length) {
             byte[] target = start < bytes.length / 2 ? new byte[2 * bytes.length] : bytes;
             System.arraycopy(bytes, start, target, 0, limit - start);
@@ -86,7 +89,10 @@ final class TextWindow {
         advance(count);
     }
 
-    /** Consumes text without a line end. */
+    /** Consumes a separator of records, and leaves blanks in its place for a parser that reads on in the array. */
+void erase(int count) { skipInLine(count); Arrays.fill(bytes, start - count, start, (byte) ' '); }
+
+/** Consumes text without a line end. */
     void skipInLine(int count) {
         isInIndent = false;
         isAfterReturn = false;
@@ -102,7 +108,10 @@ final class TextWindow {
         return bytes;
     }
 
-    int start() {
+    /** Returns a number that changes when the array gets more bytes, or they move. */
+long version() { return version; }
+
+int start() {
         return start;
     }
 

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.millrace.connector.files.source.NestedStructs;
 import dev.millrace.connector.files.source.json.frame.Frame;
-import dev.millrace.connector.files.source.json.frame.FrameParser;
-import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.TypeNames;
@@ -46,7 +44,6 @@ final class DetectedFields implements RecordDecoder {
 
     private final Map<String, DeclaredType> declared;
     private final StructDecoder root;
-    private final FrameParser parser = new FrameParser();
     private long slots;
 
     DetectedFields(TypeNode types, Map<String, DeclaredType> declared) {
@@ -60,10 +57,10 @@ final class DetectedFields implements RecordDecoder {
     }
 
     @Override
-    public @Nullable Struct decode(Frame record) throws MalformedRowException {
+    public @Nullable Struct of(JsonParser json) throws IOException, ValueException {
         slots = 0;
         try {
-            return parser.read(record, root);
+            return root.of(json);
         } catch (MisfitException e) {
             return null;
         }

@@ -39,7 +39,6 @@ public final class DetectedTypes {
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
     private final List<String> mixed = new ArrayList<>();
-    private final FrameParser parser = new FrameParser();
     private int fieldCount;
 
     /** @param declared by the fields' paths */
@@ -74,28 +73,29 @@ public final class DetectedTypes {
      */
     public RecordDecoder settle(boolean isComplete) {
         root.settle(isComplete);
-
-        return new DetectedFields(root, declared);
+return new DetectedFields(root, declared);
     }
 
-    /** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
-    public List<String> observe(Frame record) throws MalformedRowException {
+/** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
+public List<String> observe(Frame record) throws MalformedRowException {
+    try {
+        FrameParser.read(record, json -> { observeFields(root, json); return root; });
         undo.clear();
-        mixed.clear();
-        int countBefore = fieldCount;
-        try {
-            parser.read(record, json -> {
-                observeFields(root, json);
-                return root;
-            });
-        } catch (MalformedRowException e) {
-            undo.forEach(Runnable::run);
-            fieldCount = countBefore;
-            throw e;
-        }
+        return List.copyOf(mixed);
+    } finally { rollBack(); }
+}
 
-        return mixed;
-    }
+/** Reads an object, and returns whether observing it would leave the types as they are. */
+public boolean hold(JsonParser json) throws IOException, ValueException {
+    try { observeFields(root, json); return undo.isEmpty(); } finally { rollBack(); }
+}
+
+private void rollBack() {
+    while (!undo.isEmpty()) { undo.pop().run(); }
+    mixed.clear();
+}
+
+private void countFields(int added) { fieldCount += added; undo.push(() -> fieldCount -= added); }
 
     private void observeValue(TypeNode node, JsonParser json) throws IOException, ValueException {
         if (!declared.isEmpty() && declared.containsKey(node.path)) {
@@ -136,7 +136,7 @@ public final class DetectedTypes {
         long before = node.traits;
         undo.push(() -> node.traits = before);
         if (Traits.isMixed(before | traits)) {
-            fieldCount -= node.fieldCount();
+            countFields(-node.fieldCount());
         }
         node.traits |= traits;
     }
@@ -170,7 +170,7 @@ public final class DetectedTypes {
             throw new ValueException(
                     "makes more than " + FIELDS_MAX + " different fields; name those to read in fields");
         }
-        fieldCount++;
+        countFields(1);
         undo.push(() -> node.fields.remove(name));
         return node.field(name);
     }

@@ -1,9 +1,7 @@
 package dev.millrace.connector.files.source.json.type;
 
+import java.io.IOException;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.files.source.json.frame.Frame;
-import dev.millrace.connector.files.source.json.frame.FrameParser;
-import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.JsonReader;
@@ -46,7 +44,6 @@ public final class SelectedFields implements RecordDecoder {
     }
 
     private final List<Selection> selections;
-    private final FrameParser parser = new FrameParser();
     private final Schema schema;
     private final FieldSetter[] setters;
 
@@ -65,12 +62,8 @@ public final class SelectedFields implements RecordDecoder {
     }
 
     @Override
-    public Struct decode(Frame record) throws MalformedRowException {
-        return parser.read(
-                record, json -> select(JsonReader.read(json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION))));
-    }
-
-    private Struct select(@Nullable Object object) throws ValueException {
+    public Struct of(JsonParser json) throws IOException, ValueException {
+Object object = JsonReader.read(json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
         Struct struct = new Struct(schema);
         for (int i = 0; i < setters.length; i++) {
             try {
