@@ -39,18 +39,13 @@ class BrokerService {
         }
     }
 
-    /** Returns the broker's settings, which several parts of a start need. */
-    static BrokerConfig configOf(ServerConfig settings) {
-        return settings.parsed(BrokerConfig.class, () -> BrokerConfig.parse(settings.broker()));
-    }
-
     /** Leaves out the settings that only HTTPS reads, or the broker would refuse them. */
     private BrokerConfig config() {
-        BrokerConfig config = configOf(settings);
+        Map<String, String> own = settings.broker();
+        BrokerConfig config = BrokerConfig.parse(own);
         if (config.usesTls() || !HttpPlan.of(settings).hasHttps()) {
             return config;
         }
-        Map<String, String> own = settings.broker();
         own.keySet().removeIf(name -> HttpsSettings.reads(settings, name));
         return BrokerConfig.parse(own);
     }

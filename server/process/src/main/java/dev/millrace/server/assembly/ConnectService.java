@@ -2,6 +2,7 @@ package dev.millrace.server.assembly;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -111,7 +112,7 @@ class ConnectService {
     private boolean mayHavePeers() {
         return !"false".equalsIgnoreCase(settings.connect().get(GroupSettings.ENABLE))
                 && (!settings.has(Role.BROKER)
-                        || BrokerService.configOf(settings).describesCluster());
+                        || BrokerConfig.parse(settings.broker()).describesCluster());
     }
 
     static WorkerConfig workerConfig(ServerConfig settings, String bootstrapServers) {
@@ -124,7 +125,7 @@ class ConnectService {
         connect.putIfAbsent(WorkerConfig.EXACTLY_ONCE_SOURCE, "enabled");
         if (settings.has(Role.BROKER)) {
             // The name has no number of a partition, so the broker leaves the folder alone.
-            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> BrokerService.configOf(settings)
+            connect.computeIfAbsent(JobSettings.STATE_DIR, key -> BrokerConfig.parse(settings.broker())
                     .logDirs()
                     .get(0)
                     .resolve("jobs")

@@ -1,5 +1,6 @@
 package dev.millrace.server.assembly;
 
+import dev.millrace.broker.BrokerConfig;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -28,8 +29,8 @@ record HttpPlan(List<HttpListener> listeners, boolean hasLogins, ConsoleAccess c
                         Stream.ofNullable(RegistrySettings.of(settings).listener()))
                 .toList();
         boolean hasLogins = settings.httpLogins()
-                .orElseGet(() ->
-                        settings.hasNode() && BrokerService.configOf(settings).controlsAccess());
+                .orElseGet(() -> settings.hasNode()
+                        && BrokerConfig.parse(settings.broker()).controlsAccess());
         var plan = new HttpPlan(listeners, hasLogins, ConsoleAccess.of(settings, hasLogins));
         UnenforcedHttpSettings.check(settings, plan.hasHttps());
         return plan;

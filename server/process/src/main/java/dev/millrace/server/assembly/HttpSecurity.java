@@ -3,6 +3,7 @@ package dev.millrace.server.assembly;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.millrace.broker.Broker;
+import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.HttpsSettings;
@@ -68,7 +69,8 @@ final class HttpSecurity implements AutoCloseable {
 
     /** The file of a Kafka node has no say about HTTP, so such a node starts, with its routes closed. */
     private void checkThatUsersCanLogIn() {
-        if (!saslListeners(() -> BrokerService.configOf(settings).endpoints()).isEmpty()) {
+        if (!saslListeners(() -> BrokerConfig.parse(settings.broker()).endpoints())
+                .isEmpty()) {
             return;
         }
         String remedy = (settings.has(Role.BROKER)

@@ -101,7 +101,7 @@ public final class MillraceServer implements AutoCloseable {
         if (settings.setsRoles()) {
             return settings;
         }
-        BrokerConfig broker = BrokerService.configOf(settings);
+        BrokerConfig broker = BrokerConfig.parse(settings.broker());
         Logger log = LoggerFactory.getLogger(MillraceServer.class);
         if (broker.describesCluster()) {
             log.info("This node of a cluster runs no connectors: add connect to process.roles to run them");
@@ -122,7 +122,7 @@ public final class MillraceServer implements AutoCloseable {
      */
     public static void check(ServerConfig settings) {
         if (settings.has(Role.BROKER) || settings.has(Role.CONTROLLER)) {
-            BrokerConfig broker = BrokerService.configOf(settings);
+            BrokerConfig broker = BrokerConfig.parse(settings.broker());
             if (settings.has(Role.BROKER) && settings.has(Role.SCHEMAS)) {
                 new OwnListener(settings, broker.endpoints()).addresses();
             }
@@ -158,7 +158,7 @@ public final class MillraceServer implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(() -> file.isEmpty()
-                ? BrokerService.configOf(settings).logDirs().get(0).resolve("audit.log")
+                ? BrokerConfig.parse(settings.broker()).logDirs().get(0).resolve("audit.log")
                 : Path.of(file));
     }
 

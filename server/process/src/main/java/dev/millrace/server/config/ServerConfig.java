@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
@@ -178,7 +176,6 @@ public final class ServerConfig {
     private static final Map<String, String> WITHOUT_FILE = Map.of("group.initial.rebalance.delay.ms", "0");
 
     private final SmallRyeConfig source;
-    private final Map<Class<?>, Object> parsed = new ConcurrentHashMap<>();
     private final Set<Role> roles;
 
     private ServerConfig(SmallRyeConfig source) {
@@ -285,11 +282,6 @@ public final class ServerConfig {
     /** Returns whether the process has a broker or a controller. */
     public boolean hasNode() {
         return has(Role.BROKER) || has(Role.CONTROLLER);
-    }
-
-    /** Returns the typed settings of a part, which are parsed at the first call. */
-    public <T> T parsed(Class<T> type, Supplier<T> parser) {
-        return type.cast(parsed.computeIfAbsent(type, missing -> parser.get()));
     }
 
     /** Returns the settings of the broker: all that belong to no other part. */
