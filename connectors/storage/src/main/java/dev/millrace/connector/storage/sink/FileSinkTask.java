@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
+import dev.millrace.connector.storage.store.OutageWarning;
 import dev.millrace.connector.values.TopicIds;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public abstract class FileSinkTask extends SinkTask {
 
     private final LongSupplier clockMs;
     private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
+    private final OutageWarning outage = new OutageWarning();
     private @Nullable TaskParts parts;
 
     protected FileSinkTask() {
@@ -75,7 +77,9 @@ public abstract class FileSinkTask extends SinkTask {
     }
 
     private ConnectException explain(IOException failure) {
-        return parts().format().config().output().explain(failure);
+        ConnectException explained = parts().format().config().output().explain(failure);
+        outage.onFailure(explained);
+        return explained;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
+import dev.millrace.connector.storage.store.OutageWarning;
 import dev.millrace.connector.storage.store.UnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,6 +54,7 @@ public abstract class FileSourceTask extends SourceTask {
     private @Nullable FileRecords current;
     private volatile boolean idle;
     private volatile long remainingRecords = -1;
+    private final OutageWarning outage = new OutageWarning();
     private long recordsRead;
     private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
@@ -124,7 +126,6 @@ public abstract class FileSourceTask extends SourceTask {
                 files.cleanUp();
             }
             read(files, typed.batchSize(), batch);
-            recordsRead += batch.size();
             remainingRecords = files.remainingRecords(recordsRead, current);
         } catch (IOException | UncheckedIOException e) {
             ConnectException failure =
@@ -134,6 +135,7 @@ public abstract class FileSourceTask extends SourceTask {
             }
             if (batch.isEmpty() && !stopped.await(POLL_WAIT_MS_MAX, TimeUnit.MILLISECONDS)) {
                 idle = false;
+                outage.onFailure(failure);
                 throw failure;
             }
         } finally {
@@ -228,6 +230,7 @@ public abstract class FileSourceTask extends SourceTask {
                 files.close(records);
             } else {
                 batch.add(record);
+                recordsRead++;
                 batchBytes += records.takeRecordBytes();
             }
         }

@@ -89,6 +89,7 @@ public final class S3Connection implements AutoCloseable {
                         .socketTimeout(timeout)
                         .expectContinueEnabled(false))
                 .overrideConfiguration(client -> client.retryStrategy(retries())
+                        .addExecutionInterceptor(new WholeAnswers())
                         .apiCallAttemptTimeout(timeout.multipliedBy(TIMEOUTS_PER_REQUEST)))
                 .region(region())
                 .credentialsProvider(credentials())

@@ -27,6 +27,9 @@ final class S3Failures {
         AwsErrorDetails details = failure.awsErrorDetails();
         String code = details == null ? "" : Objects.toString(details.errorCode(), "");
         String answer = Printable.line((subject + ": the store answers " + status + " " + code).strip());
+        String explained = details == null || details.errorMessage() == null
+                ? answer
+                : answer + ": " + Printable.line(details.errorMessage());
         if (code.equals("NoSuchBucket")) {
             return new StoreException(subject + ": the bucket does not exist; create it, or correct its name", failure);
         }
@@ -40,19 +43,16 @@ final class S3Failures {
                 new StoreException(answer + "; set " + S3Settings.REGION + " to the bucket's region", failure);
             case 501 ->
                 new StoreException(
-                        answer + "; if it lacks If-Match, set " + S3Settings.CONDITIONAL_WRITES + "=false", failure);
+                        explained + "; check the s3.* settings, or for a store without If-Match set "
+                                + S3Settings.CONDITIONAL_WRITES + "=false",
+                        failure);
             // After a conflict, the repeated call reads the object again.
             case 408, 409, 412, 429 -> new UnavailableException(answer, failure);
             default ->
                 status >= 500 || status == 200 || TRANSIENT_CODES.contains(code)
                         ? new UnavailableException(answer, failure)
                         : new StoreException(
-                                answer
-                                        + (details == null
-                                                ? ""
-                                                : ": " + Printable.line(String.valueOf(details.errorMessage())))
-                                        + "; check " + S3Settings.URL + " and the s3.* settings",
-                                failure);
+                                explained + "; check " + S3Settings.URL + " and the s3.* settings", failure);
         };
     }
 
