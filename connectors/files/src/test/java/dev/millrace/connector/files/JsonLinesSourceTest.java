@@ -226,4 +226,26 @@ class JsonLinesSourceTest {
                         "_temporary")))
                 .containsExactly("{'in':'a/b'}");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[null,{'id':1}]", "[\n  7,\n  {'id':1}\n]"})
+    void loses_only_a_bad_first_element_of_an_array(String text) throws Exception {
+        append(text);
+
+        assertThat(read())
+                .satisfiesExactly(bad -> assertThat(bad).endsWith("is no JSON object"), good -> assertThat(good)
+                        .isEqualTo("{'id':1}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"follow,false", "fields,text", "field.text.type,string", "field.text.type,json"})
+    void loses_only_the_line_whose_text_is_cut_within_a_character(String setting, String value) throws Exception {
+        append("{'text':'cut \\ud83d'}\n{'text':'\\ud83d\\ude00'}\n{'\\ud83d':1}");
+
+        assertThat(read(setting, value))
+                .containsExactly(
+                        "1 field text has half of a surrogate pair, which is no Unicode character",
+                        "{'text':'😀'}",
+                        "3 is no valid JSON");
+    }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
@@ -49,14 +50,8 @@ final class TextTypes {
         }
     }
 
-    /** The JDK writes a question mark for half of a surrogate pair. */
     private static byte[] utf8(String text) throws ValueException {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
-                throw new ValueException("has half of a surrogate pair, which is no character");
-            }
-        }
-        return text.getBytes(UTF_8);
+        return Unicode.require(text).getBytes(UTF_8);
     }
 
     static String loadText(Object value) throws ValueException {

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,7 +76,7 @@ final class H2Types implements SqlTypes {
     @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text && column.kind() == Kind.JSON) {
-            return SqlText.requireUnicode(text).getBytes(StandardCharsets.UTF_8);
+            return Unicode.require(text).getBytes(StandardCharsets.UTF_8);
         }
         return value instanceof List<?> list ? array(list) : value;
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueType;
 import java.math.BigDecimal;
@@ -130,7 +131,7 @@ final class MySqlTypes implements SqlTypes {
     @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text) {
-            return column.kind() == Kind.BITS ? new BigDecimal(new BigInteger(text, 2)) : SqlText.requireUnicode(text);
+            return column.kind() == Kind.BITS ? new BigDecimal(new BigInteger(text, 2)) : Unicode.require(text);
         }
         if (value instanceof Double || value instanceof Float) {
             return binaryFraction(column, (Number) value);

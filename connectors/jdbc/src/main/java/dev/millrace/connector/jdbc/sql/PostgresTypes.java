@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.values.LogicalType;
 import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -138,7 +139,7 @@ final class PostgresTypes implements SqlTypes {
                 throw new ValueException("has more than the 2 digits after the decimal point that the column holds");
             }
         }
-        return SqlText.requireUnicode(text);
+        return Unicode.require(text);
     }
 
     @Override

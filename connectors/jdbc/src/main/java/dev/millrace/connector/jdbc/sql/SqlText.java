@@ -1,8 +1,5 @@
 package dev.millrace.connector.jdbc.sql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.millrace.connector.values.ValueException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -52,22 +49,5 @@ public final class SqlText {
 
     private static void appendPair(StringBuilder text, int number) {
         text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
-    }
-
-    /** Refuses text that UTF-8 can't encode: drivers would send a question mark. */
-    static String requireUnicode(String text) throws ValueException {
-        if (hasSurrogate(text) && !UTF_8.newEncoder().canEncode(text)) {
-            throw new ValueException("has half of a surrogate pair, which is no Unicode character");
-        }
-        return text;
-    }
-
-    private static boolean hasSurrogate(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.values.Numbers;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -111,7 +112,7 @@ final class SqliteTypes implements SqlTypes {
             if (column.kind() != Kind.TEXT && NUMBER.matcher(text).matches() && !keepsText(column)) {
                 requireSameAsNumber(column, text);
             }
-            return SqlText.requireUnicode(text);
+            return Unicode.require(text);
         }
         if (value instanceof BigDecimal decimal) {
             Number number = exact(decimal);

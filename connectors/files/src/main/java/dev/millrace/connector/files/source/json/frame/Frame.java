@@ -26,7 +26,8 @@ public record Frame(
 
     /** Reads a value from its first token to its last. Returns null, at any token, to decline it. */
     public interface Reading<T> {
-        @Nullable T of(JsonParser json) throws IOException, ValueException;
+        @Nullable
+        T of(JsonParser json) throws IOException, ValueException;
     }
 
     public String text() {

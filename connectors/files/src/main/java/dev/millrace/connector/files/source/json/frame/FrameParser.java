@@ -29,7 +29,7 @@ public final class FrameParser {
 
     private FrameParser() {}
 
-/** Parses a record. The reason of a failure has none of its values. */
+    /** Parses a record. The reason of a failure has none of its values. */
     public static <T> @Nullable T read(Frame record, Frame.Reading<T> reading) throws MalformedRowException {
         if (record.problem() != null) {
             throw new MalformedRowException(record.problem(), record.text());
@@ -50,7 +50,8 @@ public final class FrameParser {
     }
 
     /** A broken syntax is the cause to name, also after a value that does not fit. */
-    private static <T> @Nullable T readWhole(Frame.Reading<T> reading, JsonParser json) throws IOException, ValueException {
+    private static <T> @Nullable T readWhole(Frame.Reading<T> reading, JsonParser json)
+            throws IOException, ValueException {
         try {
             return reading.of(json);
         } catch (ValueException e) {

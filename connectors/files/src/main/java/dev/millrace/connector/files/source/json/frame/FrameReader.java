@@ -24,7 +24,7 @@ public final class FrameReader {
     private final TextWindow text;
     private final ObjectScan scan;
     private final WindowParser parser;
-private final Rules rules;
+    private final Rules rules;
     private boolean isInArray;
     private boolean isDone;
     private FramePosition position;
@@ -34,7 +34,7 @@ private final Rules rules;
         this.text = new TextWindow(channel, charset, position.offset(), position.lines());
         this.scan = new ObjectScan(text, rules.bytesMax());
         this.parser = new WindowParser(text);
-this.rules = rules;
+        this.rules = rules;
         this.position = position;
         this.isInArray = position.isInArray();
     }
@@ -48,23 +48,33 @@ this.rules = rules;
     @Nullable
     Frame next() throws IOException {
         parser.reset();
-Frame frame = isDone ? null : read();
+        Frame frame = isDone ? null : read();
         if (frame == null) {
             isDone = true;
         } else {
-            markPosition(); } return frame; }
+            markPosition();
+        }
+        return frame;
+    }
 
-/** Implements {@link RecordFrames#tryParse}. */
-<T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
-    if (isDone || skipToRecord() != '{') { return null; }
-    T value = parser.read(reading);
-    if (value == null || parser.length() > rules.bytesMax() || !standsAlone(parser.length())) { parser.reset(); return null; }
-    Frame frame = object(parser.length(), parser.spansLines());
-    markPosition();
-    return new Parsed<>(frame, value);
-}
+    /** Implements {@link RecordFrames#tryParse}. */
+    <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
+        if (isDone || skipToRecord() != '{') {
+            return null;
+        }
+        T value = parser.read(reading);
+        if (value == null || parser.length() > rules.bytesMax() || !standsAlone(parser.length())) {
+            parser.reset();
+            return null;
+        }
+        Frame frame = object(parser.length(), parser.spansLines());
+        markPosition();
+        return new Parsed<>(frame, value);
+    }
 
-private void markPosition() { position = new FramePosition(text.offset(), text.lines(), isInArray, 0); }
+    private void markPosition() {
+        position = new FramePosition(text.offset(), text.lines(), isInArray, 0);
+    }
 
     private @Nullable Frame read() throws IOException {
         int first = skipToRecord();
@@ -83,7 +93,8 @@ private void markPosition() { position = new FramePosition(text.offset(), text.l
                 rules.endIsFinal() ? malformed("lacks a closing quote or bracket", false) : null;
             case ObjectScan.BROKEN -> malformed("lacks a closing quote or bracket", false);
             default ->
-                standsAlone(length) ? object(length, scan.spansLines())
+                standsAlone(length)
+                        ? object(length, scan.spansLines())
                         : malformed("has text after the end of its object", false);
         };
     }
@@ -91,9 +102,13 @@ private void markPosition() { position = new FramePosition(text.offset(), text.l
     private int skipToRecord() throws IOException {
         while (true) {
             int c = text.peek(0);
-            if (TextWindow.isSpace(c)) { text.skip(1); } else if (c == ',' || c == RECORD_SEPARATOR || c == DOS_END_OF_FILE) { text.erase(1);
+            if (TextWindow.isSpace(c)) {
+                text.skip(1);
+            } else if (c == ',' || c == RECORD_SEPARATOR || c == DOS_END_OF_FILE) {
+                text.erase(1);
             } else if (isInArray ? c == ']' : c == '[' && opensRecords()) {
-                isInArray = !isInArray; text.erase(1);
+                isInArray = !isInArray;
+                text.erase(1);
             } else if (isByteOrderMark(0)) {
                 text.erase(MARK_BYTES); // Files that were joined have several.
             } else {
@@ -106,20 +121,35 @@ private void markPosition() { position = new FramePosition(text.offset(), text.l
         return text.peek(index) == 0xEF && text.peek(index + 1) == 0xBB && text.peek(index + 2) == 0xBF;
     }
 
-    /** A line such as {@code [INFO] started} does not. */
+    /** Returns whether a bracket begins an array of records, unlike that of a line such as {@code [INFO] started}. */
     private boolean opensRecords() throws IOException {
         int next = 1;
         while (next < rules.bytesMax() && TextWindow.isSpace(text.peek(next))) {
             next++;
         }
         int c = text.peek(next);
-        return c == '{' || c == ']' || c == TextWindow.END;
+        return c == '{'
+                || c == ']'
+                || c == TextWindow.END
+                || standsAt(next, "null,")
+                || TextWindow.isLineEnd(text.peek(1));
+    }
+
+    private boolean standsAt(int index, String ascii) throws IOException {
+        for (int i = 0; i < ascii.length(); i++) {
+            if (text.peek(index + i) != ascii.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns false if text follows in the line of an object outside arrays: a stray brace has then ended it early. */
     private boolean standsAlone(int length) throws IOException {
-        if (isInArray) { return true; }
-int next = length;
+        if (isInArray) {
+            return true;
+        }
+        int next = length;
         while (next - length < rules.bytesMax() && (TextWindow.isBlank(text.peek(next)) || text.peek(next) == ',')) {
             next++;
         }

@@ -32,19 +32,21 @@ public final class RecordFrames {
     }
 
     /**
- * Reads the next record in one pass, which succeeds for most valid records outside envelopes. Its frame is the same as from {@link #next}.
- *
- * @param reading without side effects, since it may also see a malformed record
- * @return null if the record is left for {@link #next}, or there is none
- */
-public <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
-    if (recordsField != null) { return null; }
-    Parsed<T> parsed = reader.tryParse(reading);
-    position = reader.position();
-    return parsed;
-}
+     * Reads the next record in one pass, which succeeds for most valid records outside envelopes. Its frame is the same as from {@link #next}.
+     *
+     * @param reading without side effects, since it may also see a malformed record
+     * @return null if the record is left for {@link #next}, or there is none
+     */
+    public <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
+        if (recordsField != null) {
+            return null;
+        }
+        Parsed<T> parsed = reader.tryParse(reading);
+        position = reader.position();
+        return parsed;
+    }
 
-/** Returns null when there is no further complete record. */
+    /** Returns null when there is no further complete record. */
     public @Nullable Frame next() throws IOException {
         while (taken >= enclosed.size()) {
             beforeEnvelope = reader.position();
@@ -77,8 +79,9 @@ public <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOExcep
                     }
                     json.skipChildren();
                 }
-                return hasField ? records : null; });
-return inField == null ? List.of(envelope) : inField;
+                return hasField ? records : null;
+            });
+            return inField == null ? List.of(envelope) : inField;
         } catch (MalformedRowException e) {
             return List.of(new Frame(
                     envelope.bytes(),

@@ -1,12 +1,12 @@
 package dev.millrace.connector.files.source.json.frame;
 
-import java.util.Arrays;
 import dev.millrace.connector.storage.text.CharsetBytes;
 import dev.millrace.connector.storage.text.Utf16Channel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 
 /** The unread bytes of a text as UTF-8, with their position in the file. Holds as many as its user looks ahead. */
 final class TextWindow {
@@ -26,7 +26,7 @@ final class TextWindow {
     private boolean isInIndent = true;
     private boolean isAfterReturn;
     private boolean hasEnded;
-private long version;
+    private long version;
 
     TextWindow(ReadableByteChannel channel, Charset charset, long offset, long lines) {
         this.isUtf16 = CharsetBytes.isUtf16(charset);
@@ -59,7 +59,7 @@ private long version;
     }
 
     private void fill() throws IOException {
-version++;
+        version++;
         if (limit == bytes.length) {
             byte[] target = start < bytes.length / 2 ? new byte[2 * bytes.length] : bytes;
             System.arraycopy(bytes, start, target, 0, limit - start);
@@ -90,9 +90,12 @@ version++;
     }
 
     /** Consumes a separator of records, and leaves blanks in its place for a parser that reads on in the array. */
-void erase(int count) { skipInLine(count); Arrays.fill(bytes, start - count, start, (byte) ' '); }
+    void erase(int count) {
+        skipInLine(count);
+        Arrays.fill(bytes, start - count, start, (byte) ' ');
+    }
 
-/** Consumes text without a line end. */
+    /** Consumes text without a line end. */
     void skipInLine(int count) {
         isInIndent = false;
         isAfterReturn = false;
@@ -109,9 +112,11 @@ void erase(int count) { skipInLine(count); Arrays.fill(bytes, start - count, sta
     }
 
     /** Returns a number that changes when the array gets more bytes, or they move. */
-long version() { return version; }
+    long version() {
+        return version;
+    }
 
-int start() {
+    int start() {
         return start;
     }
 

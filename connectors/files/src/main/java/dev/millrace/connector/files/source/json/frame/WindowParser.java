@@ -2,9 +2,10 @@ package dev.millrace.connector.files.source.json.frame;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.values.ValueException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
-import dev.millrace.connector.values.ValueException;
+
 /** Parses one object after the other in the window's own array, and so finds their ends without a scan. One thread. */
 final class WindowParser {
 

@@ -9,11 +9,13 @@ import dev.millrace.connector.values.Conversions;
 import dev.millrace.connector.values.JsonReader;
 import dev.millrace.connector.values.JsonWriter;
 import dev.millrace.connector.values.Times;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
 import dev.millrace.connector.values.ValueType;
 import java.io.IOException;
 import java.time.temporal.ChronoField;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
@@ -41,7 +43,7 @@ public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
     Object read(JsonParser json) throws IOException, ValueException {
         return switch (ValueType.of(schema)) {
             case JSON -> JsonText.of(json);
-            case STRING -> json.currentToken().isScalarValue() ? json.getText() : JsonText.of(json);
+            case STRING -> json.currentToken().isScalarValue() ? Unicode.require(json.getText()) : JsonText.of(json);
             default -> convert(Objects.requireNonNull(JsonReader.read(json)));
         };
     }
@@ -49,10 +51,22 @@ public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
     /** Converts a result of {@link JsonReader}. */
     public Object convert(Object value) throws ValueException {
         if (ValueType.of(schema) == ValueType.JSON) {
-            return DOCUMENTS.text(null, value);
+            return Unicode.require(DOCUMENTS.text(null, value));
         }
-        return Objects.requireNonNull(
+        Object converted = Objects.requireNonNull(
                 ConnectValues.toConnect(schema, time == null ? value : parse(time, Conversions.toText(value))));
+        requireUnicode(converted);
+        return converted;
+    }
+
+    private static void requireUnicode(@Nullable Object value) throws ValueException {
+        if (value instanceof String text) {
+            Unicode.require(text);
+        } else if (value instanceof List<?> list) {
+            for (Object element : list) {
+                requireUnicode(element);
+            }
+        }
     }
 
     private Object parse(TimeFormat format, String text) throws ValueException {

@@ -7,6 +7,7 @@ import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.TypeNames;
+import dev.millrace.connector.values.Unicode;
 import dev.millrace.connector.values.ValueException;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -82,8 +83,10 @@ final class DetectedFields implements RecordDecoder {
                     throw new MisfitException();
                 });
             case "string" ->
-                typed("string", json -> fitting(json, json.hasToken(JsonToken.VALUE_STRING))
-                        .getText());
+                typed(
+                        "string",
+                        json -> Unicode.require(fitting(json, json.hasToken(JsonToken.VALUE_STRING))
+                                .getText()));
             case "boolean" ->
                 typed("boolean", json -> fitting(json, json.currentToken().isBoolean())
                         .getBooleanValue());

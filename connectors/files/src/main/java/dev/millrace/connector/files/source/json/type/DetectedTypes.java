@@ -73,29 +73,44 @@ public final class DetectedTypes {
      */
     public RecordDecoder settle(boolean isComplete) {
         root.settle(isComplete);
-return new DetectedFields(root, declared);
+        return new DetectedFields(root, declared);
     }
 
-/** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
-public List<String> observe(Frame record) throws MalformedRowException {
-    try {
-        FrameParser.read(record, json -> { observeFields(root, json); return root; });
-        undo.clear();
-        return List.copyOf(mixed);
-    } finally { rollBack(); }
-}
+    /** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
+    public List<String> observe(Frame record) throws MalformedRowException {
+        try {
+            FrameParser.read(record, json -> {
+                observeFields(root, json);
+                return root;
+            });
+            undo.clear();
+            return List.copyOf(mixed);
+        } finally {
+            rollBack();
+        }
+    }
 
-/** Reads an object, and returns whether observing it would leave the types as they are. */
-public boolean hold(JsonParser json) throws IOException, ValueException {
-    try { observeFields(root, json); return undo.isEmpty(); } finally { rollBack(); }
-}
+    /** Reads an object, and returns whether observing it would leave the types as they are. */
+    public boolean hold(JsonParser json) throws IOException, ValueException {
+        try {
+            observeFields(root, json);
+            return undo.isEmpty();
+        } finally {
+            rollBack();
+        }
+    }
 
-private void rollBack() {
-    while (!undo.isEmpty()) { undo.pop().run(); }
-    mixed.clear();
-}
+    private void rollBack() {
+        while (!undo.isEmpty()) {
+            undo.pop().run();
+        }
+        mixed.clear();
+    }
 
-private void countFields(int added) { fieldCount += added; undo.push(() -> fieldCount -= added); }
+    private void countFields(int added) {
+        fieldCount += added;
+        undo.push(() -> fieldCount -= added);
+    }
 
     private void observeValue(TypeNode node, JsonParser json) throws IOException, ValueException {
         if (!declared.isEmpty() && declared.containsKey(node.path)) {

@@ -3,6 +3,8 @@ package dev.millrace.connector.files.source.json.type;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.values.Unicode;
+import dev.millrace.connector.values.ValueException;
 import java.io.IOException;
 import java.io.StringWriter;
 
@@ -13,7 +15,7 @@ final class JsonText {
 
     private JsonText() {}
 
-    static String of(JsonParser json) throws IOException {
+    static String of(JsonParser json) throws IOException, ValueException {
         StringWriter text = new StringWriter();
         try (JsonGenerator copy = JSON.createGenerator(text)) {
             do {
@@ -24,6 +26,6 @@ final class JsonText {
                 }
             } while (!copy.getOutputContext().inRoot() && json.nextToken() != null);
         }
-        return text.toString();
+        return Unicode.require(text.toString());
     }
 }

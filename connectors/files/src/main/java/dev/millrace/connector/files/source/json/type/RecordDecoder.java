@@ -1,9 +1,9 @@
 package dev.millrace.connector.files.source.json.type;
 
 import com.fasterxml.jackson.core.JsonParser;
+import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.values.ValueException;
 import java.io.IOException;
-import dev.millrace.connector.files.source.json.frame.Frame;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,9 @@ public interface RecordDecoder extends Frame.Reading<Struct> {
     Schema schema();
 
     /** Returns null for a record that needs further fields or wider types. */
-    @Override @Nullable Struct of(JsonParser json) throws IOException, ValueException;
+    @Override
+    @Nullable
+    Struct of(JsonParser json) throws IOException, ValueException;
 
     /** Returns the number of fields in the last record's structs, with those that are null. */
     long slots();

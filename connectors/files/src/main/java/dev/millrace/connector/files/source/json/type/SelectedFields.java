@@ -1,11 +1,11 @@
 package dev.millrace.connector.files.source.json.type;
 
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.millrace.connector.values.FieldSetter;
 import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.JsonReader;
 import dev.millrace.connector.values.ValueException;
+import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -63,7 +63,7 @@ public final class SelectedFields implements RecordDecoder {
 
     @Override
     public Struct of(JsonParser json) throws IOException, ValueException {
-Object object = JsonReader.read(json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
+        Object object = JsonReader.read(json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION));
         Struct struct = new Struct(schema);
         for (int i = 0; i < setters.length; i++) {
             try {

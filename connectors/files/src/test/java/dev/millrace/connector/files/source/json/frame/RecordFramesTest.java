@@ -1,9 +1,13 @@
 package dev.millrace.connector.files.source.json.frame;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.millrace.connector.values.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.charset.Charset;
+
 class RecordFramesTest {
 
     private static final List<String> OBJECTS = List.of(
@@ -22,12 +24,26 @@ class RecordFramesTest {
             "{\n 'a': [\r\n {'b'\n:\r2\n}]\n}",
             "{'a':\r1,'long enough to be a record of its own':2}",
             "{'a':'" + "x".repeat(700) + "'}");
-    private static final List<String> OTHERS =
-            List.of("\r\n", "\r", " ", ",", "[", "]", "}", "'", "\uFEFF", "\u001E", "{'a':", "{'a':[", "7", "{'a':'" + "y".repeat(9000) + "'}");
+    private static final List<String> OTHERS = List.of(
+            "\r\n",
+            "\r",
+            " ",
+            ",",
+            "[",
+            "]",
+            "}",
+            "'",
+            "\uFEFF",
+            "\u001E",
+            "{'a':",
+            "{'a':[",
+            "7",
+            "{'a':'" + "y".repeat(9000) + "'}");
 
     @ParameterizedTest
     @CsvSource({"UTF-8,500,true", "UTF-8,100000,false", "UTF-16LE,100000,true"})
-    void finds_the_same_records_with_the_parser_as_with_the_scan(Charset charset, int bytesMax, boolean endIsFinal) throws Exception {
+    void finds_the_same_records_with_the_parser_as_with_the_scan(Charset charset, int bytesMax, boolean endIsFinal)
+            throws Exception {
         var rules = new FrameReader.Rules(bytesMax, endIsFinal, true);
         int parsedInOnePass = 0;
         for (int seed = 0; seed < 10; seed++) {
@@ -52,7 +68,8 @@ class RecordFramesTest {
 
     @Test
     void parses_the_elements_of_an_array_in_one_pass() throws IOException {
-        RecordFrames frames = frames("[{\"a\":1},{\"a\":2}]".getBytes(UTF_8), UTF_8, new FrameReader.Rules(99, true, true));
+        RecordFrames frames =
+                frames("[{\"a\":1},{\"a\":2}]".getBytes(UTF_8), UTF_8, new FrameReader.Rules(99, true, true));
 
         assertThat(frames.tryParse(JsonReader::read).value()).isEqualTo(Map.of("a", 1L));
         assertThat(frames.tryParse(JsonReader::read).value()).isEqualTo(Map.of("a", 2L));
@@ -69,7 +86,8 @@ class RecordFramesTest {
 
     private static RecordFrames frames(byte[] file, Charset charset, FrameReader.Rules rules) {
         var start = new FramePosition(0, 0, false, 0);
-        return new RecordFrames(new FrameReader(Channels.newChannel(new ByteArrayInputStream(file)), charset, start, rules), null);
+        return new RecordFrames(
+                new FrameReader(Channels.newChannel(new ByteArrayInputStream(file)), charset, start, rules), null);
     }
 
     private static List<Object> traits(Frame frame, RecordFrames frames) {
