@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The orders in which files are read. */
@@ -29,6 +30,9 @@ public final class FileOrder {
     /** The names that the setting accepts. */
     public static final String NAMES = String.join(", ", ATTRIBUTES.keySet());
 
+    /** The partition and offset that a sink adds to the name of its first file, and the extensions after them. */
+    private static final Pattern SINK_SUFFIX = Pattern.compile("(-\\d+-\\d{20})(\\.[^/]*)$");
+
     private FileOrder() {}
 
     /**
@@ -37,7 +41,7 @@ public final class FileOrder {
      * @throws ConfigException for an unknown attribute
      */
     public static Comparator<FileLook> of(String setting, List<?> attributes) {
-        Comparator<FileLook> byPath = Comparator.comparing(FileLook::path);
+        Comparator<FileLook> byPath = Comparator.comparing(FileOrder::pathWithSuffixLast);
         return attributes.stream()
                 .map(name -> {
                     Comparator<FileLook> attribute = ATTRIBUTES.get(String.valueOf(name));
@@ -49,5 +53,10 @@ public final class FileOrder {
                 .reduce(Comparator::thenComparing)
                 .map(order -> order.thenComparing(byPath))
                 .orElse(byPath);
+    }
+
+    /** Sorts {@code a-0-00000000000000000007.csv} after {@code a.csv}, so that the later rows of a key win. */
+    private static String pathWithSuffixLast(FileLook file) {
+        return SINK_SUFFIX.matcher(file.path().toString()).replaceFirst("$2$1");
     }
 }
