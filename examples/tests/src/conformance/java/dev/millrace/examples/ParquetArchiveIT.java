@@ -57,4 +57,17 @@ class ParquetArchiveIT {
                             line -> line.contains("'b':{'c':2}},'z':{'y':1.5},'n':{'o':1},'l':[{'k':3}],'m':[[1.5]]"));
         }
     }
+
+@Test
+void a_second_file_is_announced_and_its_rows_are_read_last(@TempDir Path folder) throws IOException {
+    try (var terminal = new Terminal(folder)) {
+        Files.writeString(terminal.resolve("day1.csv"), "id,state\n1,open\n");
+        Files.writeString(terminal.resolve("day2.csv"), "id,state,bank\n1,paid,x\n");
+
+        assertThat(terminal.run("bin/millrace copy 'day*.csv' lake/orders.parquet")).contains("orders.parquet goes on in orders-0-");
+
+        terminal.run("bin/millrace copy lake shop.db --key id");
+        assertThat(Sql.rows("jdbc:sqlite:" + terminal.resolve("shop.db"), "SELECT state FROM lake")).extracting(row -> row.get("state")).containsExactly("paid");
+    }
+}
 }

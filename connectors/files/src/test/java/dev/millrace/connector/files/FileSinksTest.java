@@ -187,4 +187,16 @@ class FileSinksTest {
         assertThatThrownBy(() -> worker.read(new ParquetSourceConnector(), file))
                 .hasMessageStartingWith(file + " lacks the end");
     }
+
+    @Test
+    void flush_size_counts_the_records_of_all_folders() throws Exception {
+        SinkTask task =
+                worker.start(new JsonLinesSinkConnector(), folder, "partition.field.name", "id", "flush.size", 2);
+
+        task.put(Worker.records(
+                IntStream.range(0, 5).mapToObj(id -> Map.of("id", id)).toList()));
+
+        assertThat(read(Format.JSON_LINES)).containsExactly("{'id':0}", "{'id':1}", "{'id':2}", "{'id':3}");
+        task.stop();
+    }
 }

@@ -19,7 +19,6 @@ final class SinkTranslation {
 
     private static final String FOLDER = "topics.dir";
     private static final String FORMAT = "format.class";
-    private static final String FLUSH_SIZE = "flush.size";
     private static final String SCHEDULE_MS = "rotate.schedule.interval.ms";
     private static final String PARTITIONER = "partitioner.class";
     private static final String COMPRESSION = "s3.compression.type";
@@ -57,11 +56,11 @@ final class SinkTranslation {
                     ConfigDef.ValidString.in(JSON, PARQUET),
                     "Confluent's JsonFormat or ParquetFormat.")
             .define(
-                    FLUSH_SIZE,
+                    SinkSettings.FLUSH_SIZE,
                     ConfigDef.Type.INT,
                     ConfigDef.NO_DEFAULT_VALUE,
                     ConfigDef.Range.atLeast(1),
-                    "The number of records in a file at which the files of a partition are finished.")
+                    "The number of records in all open files of a partition after which they are finished.")
             .define(
                     SinkSettings.ROTATE_MS,
                     ConfigDef.Type.LONG,
@@ -163,7 +162,7 @@ final class SinkTranslation {
         Map<String, String> own = SETTINGS.complete(given);
         var theirs = new AbstractConfig(DEFINITION, own, false);
         own.put(SinkSettings.OUTPUT_PATH, "s3://" + theirs.getString(BUCKET) + "/" + theirs.getString(FOLDER));
-        own.put(SinkSettings.MAX_RECORDS, theirs.getInt(FLUSH_SIZE).toString());
+
         own.put(
                 SinkSettings.ROTATE_MS,
                 Long.toString(LongStream.of(theirs.getLong(SinkSettings.ROTATE_MS), theirs.getLong(SCHEDULE_MS))

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -37,7 +38,7 @@ final class PartitionFiles implements PartitionOutput {
     private final RollLimits limits;
 
     private final SinkFormat format;
-    private final OpenFiles open;
+    private final UnfinishedFiles open;
 
     private final Map<String, RowEncoder> encoders = new HashMap<>();
     private long columnBytes;
@@ -65,6 +66,8 @@ final class PartitionFiles implements PartitionOutput {
     private long firstOpen;
 
     private long openedMs;
+    private long openRecords;
+    private boolean hasWarnedOfColumns;
 
     private @Nullable String lastTopic;
     private String lastGroup = "";
@@ -78,7 +81,7 @@ final class PartitionFiles implements PartitionOutput {
         this.clockMs = task.clockMs();
         this.limits = config.rollLimits();
         this.manifests = new ManifestFile(config, partition);
-        this.open = new OpenFiles(config, manifests, task.memory());
+        this.open = new UnfinishedFiles(config, manifests, task.memory());
     }
 
     /** Continues after the finished files. Without the manifest, reading begins at the committed offset, which is no later. */
@@ -127,7 +130,7 @@ final class PartitionFiles implements PartitionOutput {
         next = record.originalKafkaOffset() + 1;
         lastTimestamp = record.timestamp();
         long takenBytes = Math.max(0, heldBytes() + rowBytes - bytesBefore);
-        if (file != null && limits.isFull(file)) {
+        if (file != null && limits.isFull(file, openRecords)) {
             finish();
         }
         return takenBytes;
@@ -165,6 +168,7 @@ final class PartitionFiles implements PartitionOutput {
         OutputFile file = fileFor(group, record, encoder.layout());
         file.write(row);
         rowBytes += row.length;
+        openRecords++;
         return file;
     }
 
@@ -182,13 +186,27 @@ final class PartitionFiles implements PartitionOutput {
             return file;
         }
         if (file != null) {
+            warnOfOtherColumns(record);
             finish();
         }
         if (open.isEmpty()) {
             firstOpen = record.originalKafkaOffset();
             openedMs = clockMs.getAsLong();
+            openRecords = 0;
         }
         return open.create(group, record, layout, manifest);
+    }
+
+    /** A reader of the file with the plain name may not expect a second one. */
+    private void warnOfOtherColumns(SinkRecord record) throws RecordException {
+        Optional<String> first = config.fileName().plainName(record);
+        if (first.isPresent() && !hasWarnedOfColumns) {
+            LOG.warn(
+                    "The columns have changed, so {} goes on in {}; read these files together",
+                    first.get(),
+                    config.fileName().name(record));
+            hasWarnedOfColumns = true;
+        }
     }
 
     @Override

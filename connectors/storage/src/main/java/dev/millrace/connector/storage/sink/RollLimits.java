@@ -4,14 +4,17 @@ package dev.millrace.connector.storage.sink;
  * Decides when a file is finished.
  *
  * @param records the number of records; 0 for any
+ * @param partitionRecords the number of records in all open files of the partition; 0 for any
  * @param bytes the size, at most that which the store allows
  * @param ageMs the time since the file's first record
  * @param idleMs the time since the partition's last record; 0 for any
  */
-record RollLimits(long records, long bytes, long ageMs, long idleMs) {
+record RollLimits(long records, long partitionRecords, long bytes, long ageMs, long idleMs) {
 
-    boolean isFull(OutputFile file) {
-        return (records > 0 && file.records() >= records) || file.size() >= bytes;
+    boolean isFull(OutputFile file, long openRecords) {
+        return (records > 0 && file.records() >= records)
+                || (partitionRecords > 0 && openRecords >= partitionRecords)
+                || file.size() >= bytes;
     }
 
     /** Returns the time until a file is finished, 0 or less when it is due. */

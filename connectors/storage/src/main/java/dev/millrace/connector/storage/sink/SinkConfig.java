@@ -206,6 +206,7 @@ public final class SinkConfig implements AutoCloseable {
         long bytes = settings.getLong(SinkSettings.MAX_BYTES);
         return new RollLimits(
                 settings.getLong(SinkSettings.MAX_RECORDS),
+                settings.getLong(SinkSettings.FLUSH_SIZE),
                 bytes == 0 ? output.fileBytesMax() : Math.min(bytes, output.fileBytesMax()),
                 settings.getLong(SinkSettings.ROTATE_MS),
                 settings.getLong(SinkSettings.IDLE_MS));

@@ -13,6 +13,7 @@ public final class SinkSettings {
     public static final String FILE_NAME = "file.name.template";
     public static final String REPLACE = "file.replace";
     public static final String TABLE_TOPICS = "table.topics";
+    public static final String FLUSH_SIZE = "flush.size";
     public static final String MAX_RECORDS = "file.max.records";
     public static final String MAX_BYTES = "file.max.bytes";
     public static final String ROTATE_MS = "rotate.interval.ms";
@@ -68,6 +69,13 @@ public final class SinkSettings {
                         ConfigDef.Range.atLeast(0),
                         Importance.HIGH,
                         "The number of records after which a file is finished; 0 for no limit.")
+                .define(
+                        FLUSH_SIZE,
+                        ConfigDef.Type.LONG,
+                        0L,
+                        ConfigDef.Range.atLeast(0),
+                        Importance.MEDIUM,
+                        "The number of records in all open files of a partition after which they are finished; 0 for no limit.")
                 .define(
                         MAX_BYTES,
                         ConfigDef.Type.LONG,

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record PartitionFolders(
         List<String> fields, ValueText text, @Nullable TimeFolders time) {
 
-    public static final PartitionFolders NONE = new PartitionFolders(List.of(), ValueText.COMPACT, null);
-
     /** The value that warehouses read as null. */
     public static final String NULL = "__HIVE_DEFAULT_PARTITION__";
 

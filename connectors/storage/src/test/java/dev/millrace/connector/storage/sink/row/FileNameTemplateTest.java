@@ -3,8 +3,10 @@ package dev.millrace.connector.storage.sink.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.values.ValueText;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -88,7 +90,7 @@ class FileNameTemplateTest {
     }
 
     private static FileNameTemplate template(String text) {
-        return new FileNameTemplate(text, ZoneOffset.UTC, PartitionFolders.NONE);
+        return new FileNameTemplate(text, ZoneOffset.UTC, new PartitionFolders(List.of(), ValueText.COMPACT, null));
     }
 
     private static SinkRecord record(Object value) {

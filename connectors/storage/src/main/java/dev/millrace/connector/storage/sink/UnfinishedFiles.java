@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Owns the unfinished files of a topic partition. They are streamed while the task has the memory for it, and spooled beyond. */
-final class OpenFiles {
+final class UnfinishedFiles {
 
-    private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
+    private static final Logger LOG = LoggerFactory.getLogger(UnfinishedFiles.class);
 
     /** The memory of a file's names and entries. */
     private static final int FILE_BYTES = 2 << 10;
@@ -34,7 +34,7 @@ final class OpenFiles {
 
     private int streams;
 
-    OpenFiles(SinkConfig config, ManifestFile manifests, MemoryLimit memory) {
+    UnfinishedFiles(SinkConfig config, ManifestFile manifests, MemoryLimit memory) {
         this.config = config;
         this.manifests = manifests;
         this.memory = memory;
