@@ -3,6 +3,7 @@ package dev.millrace.connector.csv;
 import dev.millrace.connector.csv.source.CsvSourceFormat;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.config.Settings;
+import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceTask;
 import dev.millrace.connector.storage.source.format.SourceFormat;
@@ -25,5 +26,10 @@ public final class CsvSourceConnector extends FileSourceConnector {
     @Override
     protected Class<? extends FileSourceTask> task(boolean movesFiles) {
         return movesFiles ? FileMovingTask.class : CsvSourceTask.class;
+    }
+
+    @Override
+    protected void checkFormatState(Map<String, Object> formatState) {
+        TableStart.ofFormatState(formatState);
     }
 }

@@ -222,6 +222,10 @@ class CsvSourceConnectorTest {
             assertThatThrownBy(
                             () -> connector.alterOffsets(Map.of(), Map.of(Map.of("file", "x"), Map.of("position", -1))))
                     .hasMessageContaining("no valid 'position'");
+            Map<String, Object> incomplete = new FilePosition(6, 1, 0, 6, 1, false).toOffset();
+            incomplete.put("separator", ";");
+            assertThatThrownBy(() -> connector.alterOffsets(Map.of(), Map.of(Map.of("file", "x"), incomplete)))
+                    .hasMessageContaining("no valid 'lines.above'");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.file.FileBytes;
+import dev.millrace.connector.storage.source.format.SourceFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
         List<List<String>> values = new ArrayList<>();
         header.columns().names().forEach(name -> values.add(new ArrayList<>()));
         RowReader reader = header.rows(bytes, config);
-        boolean endIsFinal = FileHeader.endIsFinal(bytes, config);
+        boolean endIsFinal = SourceFile.isComplete(bytes, config.files());
         String nullText = config.nullText();
         long end = reader.offset() + SAMPLE_BYTES_MAX;
         int rows = 0;

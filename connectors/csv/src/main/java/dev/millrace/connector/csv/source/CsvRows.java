@@ -21,7 +21,7 @@ public final class CsvRows implements RowCursor {
     private final RowReader reader;
     private final boolean endIsFinal;
     private final ColumnWarnings warnings;
-    private final Map<String, Object> layout;
+    private final Map<String, Object> formatState;
     private @Nullable Row current;
 
     CsvRows(FileTable table, RowReader reader, boolean endIsFinal, ColumnWarnings warnings) {
@@ -29,7 +29,7 @@ public final class CsvRows implements RowCursor {
         this.reader = reader;
         this.endIsFinal = endIsFinal;
         this.warnings = warnings;
-        this.layout = table.start().toLayout();
+        this.formatState = table.start().toFormatState();
     }
 
     public Schema valueSchema() {
@@ -100,8 +100,8 @@ public final class CsvRows implements RowCursor {
     }
 
     @Override
-    public Map<String, Object> layout() {
-        return layout;
+    public Map<String, Object> formatState() {
+        return formatState;
     }
 
     /** Warns of the columns in which the rows that were read seem to distinguish null from empty text. */

@@ -55,13 +55,14 @@ public final class CsvSourceFormat implements SourceFormat {
     }
 
     @Override
-    public void restore(Map<String, Object> layout) {
-        types.putAbsent(TableStart.ofLayout(layout).types());
+    public void restore(Map<String, Object> formatState) {
+        types.putAbsent(TableStart.ofFormatState(formatState).types());
     }
 
     @Override
     public @Nullable CsvRows read(SourceFile file, @Nullable FilePosition position) throws IOException {
-        FileTable table = table(file, position == null ? null : TableStart.ofLayout(position.layout()), types);
+        FileTable table =
+                table(file, position == null ? null : TableStart.ofFormatState(position.formatState()), types);
         if (table == null) {
             return null;
         }
@@ -76,8 +77,8 @@ public final class CsvSourceFormat implements SourceFormat {
     }
 
     @Override
-    public @Nullable RowCursor reread(SourceFile file, Map<String, Object> layout) throws IOException {
-        FileTable table = table(file, TableStart.ofLayout(layout), TopicTypes.ofFirstRows());
+    public @Nullable RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
+        FileTable table = table(file, TableStart.ofFormatState(formatState), TopicTypes.ofFirstRows());
         return table == null
                 ? null
                 : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), warnings);

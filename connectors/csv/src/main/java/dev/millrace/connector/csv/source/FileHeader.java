@@ -8,6 +8,7 @@ import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.FileEncoding;
@@ -38,7 +39,7 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
     static @Nullable FileHeader read(
             Location path, FileBytes bytes, FileHead head, CsvSourceConfig config, @Nullable TableStart known)
             throws IOException {
-        boolean endIsFinal = endIsFinal(bytes, config);
+        boolean endIsFinal = SourceFile.isComplete(bytes, config.files());
         FileEncoding encoding;
         TableSearch search;
         TableStart start;
@@ -85,11 +86,6 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
             columns = config.header().names(null, false);
         }
         return new FileHeader(start, dialect, columns, offset, linesBefore);
-    }
-
-    /** Returns whether a file is complete. */
-    static boolean endIsFinal(FileBytes bytes, CsvSourceConfig config) {
-        return !config.files().awaitsRows() || !bytes.mayGrow();
     }
 
     /** Returns a reader for all rows of values. */

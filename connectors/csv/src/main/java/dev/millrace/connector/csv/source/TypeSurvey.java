@@ -8,6 +8,7 @@ import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.ColumnNames;
@@ -77,7 +78,7 @@ final class TypeSurvey {
 
     private void read(Location file, FileBytes bytes, FileHeader header) throws IOException {
         Column[] open = undecided(header.columns());
-        boolean endIsFinal = FileHeader.endIsFinal(bytes, config);
+        boolean endIsFinal = SourceFile.isComplete(bytes, config.files());
         RowReader reader = header.rows(bytes, config);
         long start = reader.offset();
         try {

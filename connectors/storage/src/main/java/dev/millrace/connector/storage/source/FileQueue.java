@@ -69,7 +69,7 @@ final class FileQueue {
 
     /** Queues finite files in their order. */
     void start() throws IOException {
-        register.load().forEach(file -> format.restore(file.layout()));
+        register.load().forEach(file -> format.restore(file.formatState()));
         if (config.follow()) {
             return;
         }

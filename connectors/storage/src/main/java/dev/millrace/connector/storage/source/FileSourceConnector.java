@@ -40,6 +40,9 @@ public abstract class FileSourceConnector extends SourceConnector {
     /** @param movesFiles whether the task must pass the worker's commits on to its base class */
     protected abstract Class<? extends FileSourceTask> task(boolean movesFiles);
 
+    /** @throws IllegalArgumentException when the format's own entries of an altered offset are invalid */
+    protected void checkFormatState(Map<String, Object> formatState) {}
+
     @Override
     public String version() {
         return VERSION;
@@ -132,7 +135,10 @@ public abstract class FileSourceConnector extends SourceConnector {
                                 + partition);
             }
             try {
-                FilePosition.ofOffset(offset);
+                FilePosition position = FilePosition.ofOffset(offset);
+                if (position != null) {
+                    checkFormatState(position.formatState());
+                }
             } catch (IllegalArgumentException e) {
                 throw new ConnectException(partition.get(FilePosition.FILE) + ": " + e.getMessage(), e);
             }

@@ -95,7 +95,7 @@ public final class OpenFile implements Closeable {
             if (!file.continues(other)) {
                 return false;
             }
-            try (RowCursor cursor = format.reread(file, other.layout())) {
+            try (RowCursor cursor = format.reread(file, other.formatState())) {
                 long rows = 0;
                 long hash = FilePosition.NO_ROWS;
                 for (; rows < other.rows() && cursor != null && cursor.next(); rows++) {
@@ -177,7 +177,7 @@ public final class OpenFile implements Closeable {
                 headLength,
                 file.head().crc(headLength),
                 atEnd,
-                read.layout());
+                read.formatState());
     }
 
     @Override

@@ -31,29 +31,31 @@ public record TableStart(char separator, int linesAbove, Map<String, FoundType> 
         return new TableStart(separator, linesAbove, found);
     }
 
-    /** Reads the result of {@link #toLayout}. */
-    public static TableStart ofLayout(Map<String, Object> layout) {
+    /** Reads the result of {@link #toFormatState}. */
+    public static TableStart ofFormatState(Map<String, Object> formatState) {
         Map<String, FoundType> types = new HashMap<>();
-        layout.forEach((key, value) -> {
+        formatState.forEach((key, value) -> {
             if (key.startsWith(TYPE_OF) && value instanceof String type) {
                 types.put(key.substring(TYPE_OF.length()), FoundType.parse(type));
             }
         });
-        if (layout.get(SEPARATOR) instanceof String separator && separator.length() == 1) {
-            return new TableStart(
-                    separator.charAt(0), layout.get(LINES_ABOVE) instanceof Number lines ? lines.intValue() : 0, types);
+        if (formatState.get(SEPARATOR) instanceof String separator && separator.length() == 1) {
+            if (!(formatState.get(LINES_ABOVE) instanceof Number lines) || lines.intValue() < 0) {
+                throw new IllegalArgumentException("the stored offset has no valid '" + LINES_ABOVE + "'");
+            }
+            return new TableStart(separator.charAt(0), lines.intValue(), types);
         }
         return PLAIN.withTypes(types);
     }
 
     /** Returns the entries for a source offset. */
-    public Map<String, Object> toLayout() {
-        Map<String, Object> layout = new HashMap<>();
+    public Map<String, Object> toFormatState() {
+        Map<String, Object> formatState = new HashMap<>();
         if (!isPlain()) {
-            layout.put(SEPARATOR, String.valueOf(separator));
-            layout.put(LINES_ABOVE, (long) linesAbove);
+            formatState.put(SEPARATOR, String.valueOf(separator));
+            formatState.put(LINES_ABOVE, (long) linesAbove);
         }
-        types.forEach((column, type) -> layout.put(TYPE_OF + column, type.toString()));
-        return layout;
+        types.forEach((column, type) -> formatState.put(TYPE_OF + column, type.toString()));
+        return formatState;
     }
 }

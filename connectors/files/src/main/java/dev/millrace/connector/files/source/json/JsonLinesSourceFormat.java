@@ -31,8 +31,8 @@ public final class JsonLinesSourceFormat implements SourceFormat {
     }
 
     @Override
-    public void restore(Map<String, Object> layout) {
-        if (layout.get(JsonRows.TYPES) instanceof String types) {
+    public void restore(Map<String, Object> formatState) {
+        if (formatState.get(JsonRows.TYPES) instanceof String types) {
             schema.restore(types);
         }
     }
@@ -43,7 +43,7 @@ public final class JsonLinesSourceFormat implements SourceFormat {
     }
 
     @Override
-    public RowCursor reread(SourceFile file, Map<String, Object> layout) throws IOException {
+    public RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
         return new JsonRows(file, settings, null, null);
     }
 

@@ -1,8 +1,8 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
+import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
@@ -40,9 +40,9 @@ final class JsonRows implements RowCursor {
     private @Nullable RecordShape shape;
     private @Nullable MalformedRowException failure;
     private long nextSurveyOffset;
-    private Map<String, Object> layout = Map.of();
-    private String layoutTypes = "";
-    private FramePosition layoutPosition = new FramePosition(0, 0, false, 0);
+    private Map<String, Object> formatState = Map.of();
+    private String stateTypes = "";
+    private FramePosition statePosition = new FramePosition(0, 0, false, 0);
 
     JsonRows(SourceFile file, JsonSettings settings, @Nullable TopicSchema schema, @Nullable FilePosition position)
             throws IOException {
@@ -55,14 +55,14 @@ final class JsonRows implements RowCursor {
         return new FramePosition(
                 stored.offset(),
                 stored.line(),
-                Boolean.TRUE.equals(stored.layout().get(IN_ARRAY)),
-                stored.layout().get(TAKEN) instanceof Number taken ? taken.intValue() : 0);
+                Boolean.TRUE.equals(stored.formatState().get(IN_ARRAY)),
+                stored.formatState().get(TAKEN) instanceof Number taken ? taken.intValue() : 0);
     }
 
     @Override
     public boolean next() throws IOException {
         Parsed<Struct> parsed = schema == null ? null : schema.tryDecode(frames);
-current = parsed == null ? frames.next() : parsed.frame();
+        current = parsed == null ? frames.next() : parsed.frame();
         if (current != null && schema != null) {
             try {
                 value = parsed == null ? decode(current, schema) : parsed.value();
@@ -144,18 +144,18 @@ current = parsed == null ? frames.next() : parsed.frame();
     }
 
     @Override
-    public Map<String, Object> layout() {
+    public Map<String, Object> formatState() {
         FramePosition position = frames.position();
         String types = schema == null ? "" : schema.stored();
-        if (!types.equals(layoutTypes)
-                || position.isInArray() != layoutPosition.isInArray()
-                || position.taken() != layoutPosition.taken()) {
-            layout =
+        if (!types.equals(stateTypes)
+                || position.isInArray() != statePosition.isInArray()
+                || position.taken() != statePosition.taken()) {
+            formatState =
                     new HashMap<>(Map.of(TYPES, types, IN_ARRAY, position.isInArray(), TAKEN, (long) position.taken()));
-            layout.values().removeAll(List.of("", false, 0L));
-            layoutTypes = types;
-            layoutPosition = position;
+            formatState.values().removeAll(List.of("", false, 0L));
+            stateTypes = types;
+            statePosition = position;
         }
-        return layout;
+        return formatState;
     }
 }

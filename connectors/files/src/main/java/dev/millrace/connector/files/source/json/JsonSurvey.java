@@ -1,8 +1,8 @@
 package dev.millrace.connector.files.source.json;
 
-import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FramePosition;
+import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
 import dev.millrace.connector.files.source.json.type.DetectedTypes;
 import dev.millrace.connector.storage.source.config.InputFiles;
@@ -65,17 +65,21 @@ final class JsonSurvey {
     }
 
     private void ofRecords(Location path, RecordFrames frames) throws IOException {
-    Frame.Reading<Boolean> isHeld = types::hold;
-    while (bytesLeft > 0) {
-        Parsed<Boolean> parsed = frames.tryParse(isHeld);
-        Frame frame = parsed == null ? frames.next() : parsed.frame();
-        if (frame == null) { return; }
-        bytesLeft -= frame.length();
-        if (parsed == null || !parsed.value()) { observe(path, frame); }
+        Frame.Reading<Boolean> isHeld = types::hold;
+        while (bytesLeft > 0) {
+            Parsed<Boolean> parsed = frames.tryParse(isHeld);
+            Frame frame = parsed == null ? frames.next() : parsed.frame();
+            if (frame == null) {
+                return;
+            }
+            bytesLeft -= frame.length();
+            if (parsed == null || !parsed.value()) {
+                observe(path, frame);
+            }
+        }
     }
-}
 
-private void observe(Location path, Frame frame) {
+    private void observe(Location path, Frame frame) {
         try {
             for (String field : types.observe(frame)) {
                 String name = Printable.line(field);

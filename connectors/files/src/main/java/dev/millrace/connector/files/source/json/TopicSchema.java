@@ -1,11 +1,10 @@
 package dev.millrace.connector.files.source.json;
 
+import dev.millrace.connector.files.source.json.frame.Frame;
 import dev.millrace.connector.files.source.json.frame.FrameParser;
+import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.frame.Parsed;
 import dev.millrace.connector.files.source.json.frame.RecordFrames;
-import java.io.IOException;
-import dev.millrace.connector.files.source.json.frame.Frame;
-import dev.millrace.connector.files.source.json.frame.FramePosition;
 import dev.millrace.connector.files.source.json.type.DetectedTypes;
 import dev.millrace.connector.files.source.json.type.RecordDecoder;
 import dev.millrace.connector.storage.source.format.RecordShape;
@@ -13,6 +12,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.values.Printable;
+import java.io.IOException;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
@@ -52,9 +52,12 @@ final class TopicSchema {
     }
 
     /** Decodes the next record in one pass. Returns null if it is left for {@link #decode}. */
-@Nullable Parsed<Struct> tryDecode(RecordFrames frames) throws IOException { return needsSurvey || isRestored ? null : frames.tryParse(decoder); }
+    @Nullable
+    Parsed<Struct> tryDecode(RecordFrames frames) throws IOException {
+        return needsSurvey || isRestored ? null : frames.tryParse(decoder);
+    }
 
-/** Returns null for a record that needs {@link #extend}. */
+    /** Returns null for a record that needs {@link #extend}. */
     @Nullable
     Struct decode(Frame record) throws MalformedRowException, UnavailableException {
         if (needsSurvey || isRestored) {
@@ -77,7 +80,8 @@ final class TopicSchema {
 
     Struct decodeExtended(Frame record) throws MalformedRowException {
         settle(false);
-        return Objects.requireNonNull(FrameParser.read(record, decoder), "the types hold each record that they have observed");
+        return Objects.requireNonNull(
+                FrameParser.read(record, decoder), "the types hold each record that they have observed");
     }
 
     private void settle(boolean isComplete) {

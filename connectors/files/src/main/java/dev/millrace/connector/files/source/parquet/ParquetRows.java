@@ -224,7 +224,7 @@ final class ParquetRows implements RowCursor {
     }
 
     @Override
-    public Map<String, Object> layout() {
+    public Map<String, Object> formatState() {
         return Map.of();
     }
 

@@ -169,7 +169,7 @@ public final class InputFiles {
         Location path = path(entry);
         if (isFolder(path)) {
             return "no file in " + path + " has a name that input.file.pattern=" + nameInFolder
-                    + " matches; name the files, or change that setting";
+                    + " matches; name the files, or change that setting; files of another format need their own source (type, or --from-type)";
         }
         if (Glob.isGlob(entry)) {
             return "no file matches " + path + "; check the pattern";

@@ -39,7 +39,7 @@ public interface RowCursor extends Closeable {
     long linesBefore();
 
     /** Returns all else that the format needs to continue here, as text, numbers and booleans. The map never changes. */
-    Map<String, Object> layout();
+    Map<String, Object> formatState();
 
     @Override
     default void close() throws IOException {}

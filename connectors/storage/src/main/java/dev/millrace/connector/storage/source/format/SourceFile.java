@@ -18,11 +18,16 @@ public record SourceFile(Location path, FileBytes bytes, FileHead head, boolean 
     public static SourceFile open(Location path, SourceConfig config) throws IOException {
         FileBytes bytes = FileBytes.open(path);
         try {
-            return new SourceFile(path, bytes, FileHead.of(bytes), !config.awaitsRows() || !bytes.mayGrow());
+            return new SourceFile(path, bytes, FileHead.of(bytes), isComplete(bytes, config));
         } catch (IOException | RuntimeException e) {
             bytes.close();
             throw e;
         }
+    }
+
+    /** Returns whether no further bytes are expected. */
+    public static boolean isComplete(FileBytes bytes, SourceConfig config) {
+        return !config.awaitsRows() || !bytes.mayGrow();
     }
 
     /** Returns whether the file begins with the bytes that were read, and is at least as long. */

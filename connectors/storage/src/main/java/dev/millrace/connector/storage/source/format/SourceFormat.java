@@ -23,8 +23,8 @@ public interface SourceFormat {
         return true;
     }
 
-    /** Takes the {@linkplain RowCursor#layout layout} of each stored offset before any file is read, the latest first. */
-    default void restore(Map<String, Object> layout) {}
+    /** Takes the {@linkplain RowCursor#formatState state} of each stored offset before any file is read, the latest first. */
+    default void restore(Map<String, Object> formatState) {}
 
     /**
      * Returns the rows of a file; null when it ends before its first row.
@@ -34,8 +34,8 @@ public interface SourceFormat {
     @Nullable
     RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException;
 
-    /** Returns the rows from the beginning, as they were read with this layout. Only their checksums are used. */
-    default @Nullable RowCursor reread(SourceFile file, Map<String, Object> layout) throws IOException {
+    /** Returns the rows from the beginning, as they were read with this state. Only their checksums are used. */
+    default @Nullable RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
         return read(file, null);
     }
 

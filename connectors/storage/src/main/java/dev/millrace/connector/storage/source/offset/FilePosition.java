@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsHash of the bytes of each of these rows; {@link #UNKNOWN} after an offset of format 1
  * @param headLength the number of first bytes that {@code headCrc} covers
  * @param atEnd whether the file was complete at this position
- * @param layout the format's own entries, such as detected types. They are stored, because a later search could have another result
+ * @param formatState the format's own entries, such as detected types. They are stored, because a later search could have another result
  */
 public record FilePosition(
         long offset,
@@ -24,7 +24,7 @@ public record FilePosition(
         long headLength,
         long headCrc,
         boolean atEnd,
-        Map<String, Object> layout) {
+        Map<String, Object> formatState) {
 
     /** Stands for a missing hash. */
     public static final long UNKNOWN = 0;
@@ -67,7 +67,7 @@ public record FilePosition(
         if (rowsHash != UNKNOWN) {
             stored.put(ROWS_HASH, rowsHash);
         }
-        stored.putAll(layout);
+        stored.putAll(formatState);
         return stored;
     }
 
@@ -89,14 +89,14 @@ public record FilePosition(
                 number(offset, HEAD_LENGTH),
                 number(offset, HEAD_CRC),
                 Boolean.TRUE.equals(offset.get(AT_END)),
-                layout(offset));
+                formatState(offset));
     }
 
-    private static Map<String, Object> layout(Map<String, ?> offset) {
-        Map<String, Object> layout = new HashMap<>(offset);
-        layout.keySet().removeAll(Set.of(OFFSET, LINE, ROWS, ROWS_HASH, HEAD_LENGTH, HEAD_CRC, AT_END));
-        layout.keySet().removeAll(KnownFile.KEYS);
-        return layout;
+    private static Map<String, Object> formatState(Map<String, ?> offset) {
+        Map<String, Object> formatState = new HashMap<>(offset);
+        formatState.keySet().removeAll(Set.of(OFFSET, LINE, ROWS, ROWS_HASH, HEAD_LENGTH, HEAD_CRC, AT_END));
+        formatState.keySet().removeAll(KnownFile.KEYS);
+        return formatState;
     }
 
     private static long number(Map<String, ?> offset, String key) {

@@ -88,8 +88,8 @@ public record KnownFile(
     }
 
     /** Returns the format's entries of the offset. */
-    public Map<String, Object> layout() {
-        return position == null ? Map.of() : position.layout();
+    public Map<String, Object> formatState() {
+        return position == null ? Map.of() : position.formatState();
     }
 
     /** Returns whether this is the very object of a remote store, whose contents then need no comparison. */
