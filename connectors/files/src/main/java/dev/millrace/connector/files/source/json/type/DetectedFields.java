@@ -26,12 +26,30 @@ final class DetectedFields implements RecordDecoder {
     /** An array of empty objects takes far more memory than its text. */
     private static final int SLOTS_MAX = 4_000_000;
 
-    /** Reads a value that is not null. */
-    private record Decoder(Schema schema, Frame.Reading<Object> reading) {
+    /**
+     * Reads the values of one type.
+     *
+     * @param plain the type if tokens are taken as they are, which saves most values a call through an interface
+     * @param reading for all other values that are not null
+     */
+    private record Decoder(Schema schema, Schema.@Nullable Type plain, Frame.Reading<Object> reading) {
+
+        Decoder(Schema schema, Frame.Reading<Object> reading) {
+            this(schema, null, reading);
+        }
 
         @Nullable
-        Object read(JsonParser json) throws IOException, ValueException {
-            return json.hasToken(JsonToken.VALUE_NULL) ? null : reading.of(json);
+        Object read(JsonParser json, JsonToken token) throws IOException, ValueException {
+            if (plain == Schema.Type.STRING && token == JsonToken.VALUE_STRING) {
+                return Unicode.require(json.getText());
+            }
+            if (plain == Schema.Type.INT64 && isInt64(json)) {
+                return json.getLongValue();
+            }
+            if (plain == Schema.Type.BOOLEAN && token.isBoolean()) {
+                return token == JsonToken.VALUE_TRUE;
+            }
+            return token == JsonToken.VALUE_NULL ? null : reading.of(json);
         }
     }
 
@@ -78,19 +96,10 @@ final class DetectedFields implements RecordDecoder {
             return new Decoder(given.schema(), given::read);
         }
         return switch (node.typeName()) {
-            case "null" ->
-                typed("string", json -> {
-                    throw new MisfitException();
-                });
-            case "string" ->
-                typed(
-                        "string",
-                        json -> Unicode.require(fitting(json, json.hasToken(JsonToken.VALUE_STRING))
-                                .getText()));
-            case "boolean" ->
-                typed("boolean", json -> fitting(json, json.currentToken().isBoolean())
-                        .getBooleanValue());
-            case "int64" -> typed("int64", json -> fitting(json, isInt64(json)).getLongValue());
+            case "null" -> typed("string", DetectedFields::misfit);
+            case "string" -> plain(Schema.OPTIONAL_STRING_SCHEMA);
+            case "boolean" -> plain(Schema.OPTIONAL_BOOLEAN_SCHEMA);
+            case "int64" -> plain(Schema.OPTIONAL_INT64_SCHEMA);
             case "float64" ->
                 typed("float64", json -> fitting(json, Traits.fitsFloat64(Traits.of(number(json))))
                         .getDoubleValue());
@@ -102,8 +111,16 @@ final class DetectedFields implements RecordDecoder {
         };
     }
 
+    private static Decoder plain(Schema schema) {
+        return new Decoder(schema, schema.type(), DetectedFields::misfit);
+    }
+
     private static Decoder typed(String type, Frame.Reading<Object> reading) {
         return new Decoder(TypeNames.builder(type).optional().build(), reading);
+    }
+
+    private static Object misfit(JsonParser unused) {
+        throw new MisfitException();
     }
 
     private static JsonParser fitting(JsonParser json, boolean fits) {
@@ -135,10 +152,18 @@ final class DetectedFields implements RecordDecoder {
         Schema schema = TypeNames.builder("decimal").optional().build();
         FieldSetter[] scaleAndDigits = FieldSetter.of(schema.fields());
         return new Decoder(schema, json -> {
-            BigDecimal number = Numbers.toDecimal(number(json).getDecimalValue());
+            int scale = ShortDecimal.scale(number(json));
+            byte[] digits;
+            if (scale == ShortDecimal.NONE) {
+                BigDecimal number = Numbers.toDecimal(json.getDecimalValue());
+                scale = number.scale();
+                digits = number.unscaledValue().toByteArray();
+            } else {
+                digits = ShortDecimal.toBytes(ShortDecimal.unscaled(json));
+            }
             Struct struct = new Struct(schema);
-            scaleAndDigits[0].set(struct, number.scale());
-            scaleAndDigits[1].set(struct, number.unscaledValue().toByteArray());
+            scaleAndDigits[0].setUnchecked(struct, scale);
+            scaleAndDigits[1].setUnchecked(struct, digits);
             return struct;
         });
     }
@@ -148,7 +173,7 @@ final class DetectedFields implements RecordDecoder {
             fitting(json, json.hasToken(JsonToken.START_ARRAY));
             List<@Nullable Object> list = new ArrayList<>();
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                list.add(elements.read(json));
+                list.add(elements.read(json, json.currentToken()));
             }
             return list;
         });
@@ -196,9 +221,8 @@ final class DetectedFields implements RecordDecoder {
             int index = -1;
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                 index = indexOf(name, index + 1);
-                json.nextToken();
                 try {
-                    setters[index].setUnchecked(struct, decoders[index].read(json));
+                    setters[index].setUnchecked(struct, decoders[index].read(json, json.nextToken()));
                 } catch (ValueException e) {
                     throw e.in(name);
                 }

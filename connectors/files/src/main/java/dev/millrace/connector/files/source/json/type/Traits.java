@@ -27,8 +27,9 @@ final class Traits {
 
     private static final int SCALE_MAX = 38;
     private static final long FLOAT64_WHOLE_MAX = 1L << 53;
-    /** Fifteen digits and a point. */
-    private static final int FLOAT64_SAFE_LENGTH = 16;
+
+    /** Only a float keeps its sign. */
+    private static final String NEGATIVE_ZERO = "-0.0";
 
     private Traits() {}
 
@@ -53,12 +54,14 @@ final class Traits {
     }
 
     private static long ofFraction(JsonParser json) throws IOException {
-        String text = json.getText();
-        boolean isFloat = text.indexOf('e') >= 0 || text.indexOf('E') >= 0 || text.equals("-0.0");
-        long scale = isFloat ? ANY_SCALE : ofScale(text.length() - text.indexOf('.') - 1);
-        if (!isFloat && text.length() <= FLOAT64_SAFE_LENGTH) {
-            return scale;
+        int shortScale = ShortDecimal.scale(json);
+        if (shortScale != ShortDecimal.NONE
+                && !(ShortDecimal.isNegative(json) && json.getText().equals(NEGATIVE_ZERO))) {
+            return ofScale(shortScale);
         }
+        String text = json.getText();
+        boolean isFloat = text.indexOf('e') >= 0 || text.indexOf('E') >= 0 || text.equals(NEGATIVE_ZERO);
+        long scale = isFloat ? ANY_SCALE : ofScale(text.length() - text.indexOf('.') - 1);
         boolean isExact =
                 text.equals(NumberOutput.toString(json.getDoubleValue(), true)) || Numbers.exactFloat64(text) != null;
         return scale | (isExact ? PRINTED_FLOAT : BEYOND_FLOAT64);
