@@ -17,7 +17,7 @@ public final class OutageWarning {
 
     public void onFailure(ConnectException failure) {
         if (failure instanceof RetriableException && !hasWarned) {
-            LOG.warn("Records are delayed, and the task tries again: {}", failure.getMessage());
+            LOG.warn("Records have had to wait, and the task retries by itself: {}", failure.getMessage());
             hasWarned = true;
         }
     }
