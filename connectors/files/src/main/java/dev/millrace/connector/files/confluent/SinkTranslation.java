@@ -162,7 +162,6 @@ final class SinkTranslation {
         Map<String, String> own = SETTINGS.complete(given);
         var theirs = new AbstractConfig(DEFINITION, own, false);
         own.put(SinkSettings.OUTPUT_PATH, "s3://" + theirs.getString(BUCKET) + "/" + theirs.getString(FOLDER));
-
         own.put(
                 SinkSettings.ROTATE_MS,
                 Long.toString(LongStream.of(theirs.getLong(SinkSettings.ROTATE_MS), theirs.getLong(SCHEDULE_MS))

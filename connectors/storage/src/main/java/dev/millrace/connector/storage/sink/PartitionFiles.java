@@ -66,6 +66,7 @@ final class PartitionFiles implements PartitionOutput {
     private long firstOpen;
 
     private long openedMs;
+
     private long openRecords;
     private boolean hasWarnedOfColumns;
 

@@ -65,9 +65,9 @@ final class JsonSurvey {
     }
 
     private void ofRecords(Location path, RecordFrames frames) throws IOException {
-        Frame.Reading<Boolean> isHeld = types::hold;
+        Frame.Reading<Boolean> isKnown = types::isKnown;
         while (bytesLeft > 0) {
-            Parsed<Boolean> parsed = frames.tryParse(isHeld);
+            Parsed<Boolean> parsed = frames.tryParse(isKnown);
             Frame frame = parsed == null ? frames.next() : parsed.frame();
             if (frame == null) {
                 return;

@@ -57,7 +57,7 @@ public final class FrameReader {
         return frame;
     }
 
-    /** Implements {@link RecordFrames#tryParse}. */
+    /** Returns null, and leaves the record for {@link #next}, unless the parser takes it whole. */
     <T> @Nullable Parsed<T> tryParse(Frame.Reading<T> reading) throws IOException {
         if (isDone || skipToRecord() != '{') {
             return null;

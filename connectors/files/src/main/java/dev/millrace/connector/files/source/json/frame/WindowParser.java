@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class WindowParser {
 
     private static final int LOOK_AHEAD_BYTES_MIN = 4 << 10;
+    private static final int LOOK_AHEAD_BYTES_MAX = 1 << 20;
 
     private final TextWindow text;
     private @Nullable JsonParser json;
@@ -45,7 +46,7 @@ final class WindowParser {
     }
 
     private JsonParser parser() throws IOException {
-        text.peek(Math.max(LOOK_AHEAD_BYTES_MIN, 2 * length));
+        text.peek(Math.max(LOOK_AHEAD_BYTES_MIN, Math.min(2 * length, LOOK_AHEAD_BYTES_MAX)));
         if (json == null || version != text.version()) {
             reset();
             base = text.start();

@@ -91,7 +91,7 @@ public final class DetectedTypes {
     }
 
     /** Reads an object, and returns whether observing it would leave the types as they are. */
-    public boolean hold(JsonParser json) throws IOException, ValueException {
+    public boolean isKnown(JsonParser json) throws IOException, ValueException {
         try {
             observeFields(root, json);
             return undo.isEmpty();
