@@ -58,16 +58,19 @@ class ParquetArchiveIT {
         }
     }
 
-@Test
-void a_second_file_is_announced_and_its_rows_are_read_last(@TempDir Path folder) throws IOException {
-    try (var terminal = new Terminal(folder)) {
-        Files.writeString(terminal.resolve("day1.csv"), "id,state\n1,open\n");
-        Files.writeString(terminal.resolve("day2.csv"), "id,state,bank\n1,paid,x\n");
+    @Test
+    void a_second_file_is_announced_and_its_rows_are_read_last(@TempDir Path folder) throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            Files.writeString(terminal.resolve("day1.csv"), "id,state\n1,open\n");
+            Files.writeString(terminal.resolve("day2.csv"), "id,state,bank\n1,paid,x\n");
 
-        assertThat(terminal.run("bin/millrace copy 'day*.csv' lake/orders.parquet")).contains("orders.parquet goes on in orders-0-");
+            assertThat(terminal.run("bin/millrace copy 'day*.csv' lake/orders.parquet"))
+                    .contains("orders.parquet goes on in orders-0-");
 
-        terminal.run("bin/millrace copy lake shop.db --key id");
-        assertThat(Sql.rows("jdbc:sqlite:" + terminal.resolve("shop.db"), "SELECT state FROM lake")).extracting(row -> row.get("state")).containsExactly("paid");
+            terminal.run("bin/millrace copy lake shop.db --key id");
+            assertThat(Sql.rows("jdbc:sqlite:" + terminal.resolve("shop.db"), "SELECT state FROM lake"))
+                    .extracting(row -> row.get("state"))
+                    .containsExactly("paid");
+        }
     }
-}
 }
