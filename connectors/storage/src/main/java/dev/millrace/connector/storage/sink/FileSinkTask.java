@@ -68,7 +68,7 @@ public abstract class FileSinkTask extends SinkTask {
         try {
             config.output().create();
         } catch (IOException e) {
-            throw explain(e);
+            throw report(e);
         }
     }
 
@@ -76,7 +76,8 @@ public abstract class FileSinkTask extends SinkTask {
         return Objects.requireNonNull(parts, "the task is not started");
     }
 
-    private ConnectException explain(IOException failure) {
+    /** Warns of an outage, and returns the exception for the worker. */
+    private ConnectException report(IOException failure) {
         ConnectException explained = parts().format().config().output().explain(failure);
         outage.onFailure(explained);
         return explained;
@@ -94,7 +95,7 @@ public abstract class FileSinkTask extends SinkTask {
             try {
                 readFrom = files.open(topicIds.get(partition.topic()));
             } catch (IOException e) {
-                throw explain(e);
+                throw report(e);
             }
             partitions.put(partition, files);
             if (readFrom >= 0) {
@@ -121,7 +122,7 @@ public abstract class FileSinkTask extends SinkTask {
             }
         } catch (IOException e) {
             context.timeout(OUTAGE_PAUSE_MS);
-            throw explain(e);
+            throw report(e);
         }
     }
 
@@ -142,7 +143,7 @@ public abstract class FileSinkTask extends SinkTask {
                 files.finishOpen();
             }
         } catch (IOException e) {
-            throw explain(e);
+            throw report(e);
         }
     }
 

@@ -5,7 +5,7 @@ package dev.millrace.connector.storage.sink;
  *
  * @param records the number of records; 0 for any
  * @param partitionRecords the number of records in all open files of the partition; 0 for any
- * @param bytes the size, at most that which the store allows
+ * @param bytes the size, within the store's limit
  * @param ageMs the time since the file's first record
  * @param idleMs the time since the partition's last record; 0 for any
  */

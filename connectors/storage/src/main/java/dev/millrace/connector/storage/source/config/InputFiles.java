@@ -122,7 +122,10 @@ public final class InputFiles {
     private List<Location> folder(Location top) throws IOException {
         List<Location> files = new ArrayList<>();
         for (Location folder : config.walksRecursively() ? top.foldersBelow() : List.of(top)) {
-            for (Location child : isExcluded(folder, top) ? List.<Location>of() : folder.children()) {
+            if (isExcluded(folder, top)) {
+                continue;
+            }
+            for (Location child : folder.children()) {
                 if (isInput(child) && child.isFile()) {
                     files.add(child);
                 }

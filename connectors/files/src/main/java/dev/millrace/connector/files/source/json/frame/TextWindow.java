@@ -89,7 +89,7 @@ final class TextWindow {
         advance(count);
     }
 
-    /** Consumes a separator of records, and leaves blanks in its place for a parser that reads on in the array. */
+    /** Consumes a separator of records, and leaves blanks in its place for a parser that reads on in these bytes. */
     void erase(int count) {
         skipInLine(count);
         Arrays.fill(bytes, start - count, start, (byte) ' ');

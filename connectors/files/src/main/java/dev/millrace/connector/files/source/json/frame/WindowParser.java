@@ -38,6 +38,7 @@ final class WindowParser {
             T value = reading.of(parser);
             JsonLocation end = parser.currentLocation();
             length = base + (int) end.getByteOffset() - text.start();
+            // The last line is shorter than the object only if the object began in an earlier line.
             spansLines = end.getColumnNr() <= length;
             return value;
         } catch (IOException | ValueException | NumberFormatException e) {

@@ -25,11 +25,11 @@ final class ShortDecimal {
         }
         char[] text = json.getTextCharacters();
         int last = json.getTextOffset() + length - 1;
-        int sign = last;
-        while (isDigit(text[sign])) {
-            sign--;
+        int beforeDigits = last;
+        while (isDigit(text[beforeDigits])) {
+            beforeDigits--;
         }
-        return text[sign] == '.' ? last - sign : NONE;
+        return text[beforeDigits] == '.' ? last - beforeDigits : NONE;
     }
 
     static boolean isNegative(JsonParser json) throws IOException {

@@ -54,7 +54,7 @@ class RecordFramesTest {
                 Parsed<Object> parsed = parsing.tryParse(JsonReader::read);
                 Frame actual = parsed == null ? parsing.next() : parsed.frame();
 
-                assertThat(traits(actual, parsing)).as("seed %d", seed).isEqualTo(traits(expected, scanning));
+                assertThat(describe(actual, parsing)).as("seed %d", seed).isEqualTo(describe(expected, scanning));
                 if (parsed != null) {
                     assertThat(parsed.value()).isEqualTo(JsonReader.read(expected.text()));
                     parsedInOnePass++;
@@ -90,7 +90,7 @@ class RecordFramesTest {
                 new FrameReader(Channels.newChannel(new ByteArrayInputStream(file)), charset, start, rules), null);
     }
 
-    private static List<Object> traits(Frame frame, RecordFrames frames) {
+    private static List<Object> describe(Frame frame, RecordFrames frames) {
         return Arrays.asList(frame.text(), frame.offset(), frame.line(), frame.problem(), frames.position());
     }
 }
