@@ -37,7 +37,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
     <!-- The version that kafka-streams uses. -->
     <rocksdb.version>10.1.3</rocksdb.version>
     <netty.version>4.2.20.Final</netty.version>

@@ -67,7 +67,7 @@ public final class CleaningFilter {
         lastOfSegment = last;
         output.clear();
         MemoryRecords.FilterResult result =
-                MemoryRecords.readableRecords(original).filterTo(rules, output, decompressionBuffers);
+                MemoryRecords.readableRecords(original).filterTo(rules, output, decompressionBuffers, Integer.MAX_VALUE);
         output = result.outputBuffer();
         return output.duplicate().flip();
     }
