@@ -4,7 +4,6 @@ import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.membership.BrokerLifecycle;
 import dev.millrace.broker.membership.CleanShutdownMarker;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
-import dev.millrace.broker.partition.Incarnations;
 import dev.millrace.broker.peer.BrokerChannel;
 import dev.millrace.broker.peer.BrokerSession;
 import dev.millrace.broker.peer.ControllerChannel;
@@ -55,8 +54,7 @@ final class ClusterBroker {
                 controller,
                 session,
                 services.partitions);
-        services.partitions.join(
-                replication, new Incarnations(node.membership.identity().incarnation(), node.images::wasRegistered));
+        services.partitions.join(replication, node.images.removedReplicas());
         metadata.subscribe(replication);
         lifecycle = new BrokerLifecycle(node.membership, session, services.partitions);
     }

@@ -90,7 +90,7 @@ final class QuorumNode {
                         .anyMatch(own -> settings.quorum().lists(settings.nodeId(), own));
     }
 
-    private void onChange(ImageChange change) {
+    private void onChange(ImageChange change, boolean fromSnapshot) {
         entry.image = change.after();
         NodeAuthorizer authorizer = entry.environment.authorizer();
         if (authorizer != null) {
@@ -101,7 +101,7 @@ final class QuorumNode {
         if (host != null && host.isActive()) {
             uncleanElections.add(change.uncleanElections());
         }
-        images.onChange(change);
+        images.onChange(change, fromSnapshot);
     }
 
     void report(MetricSink sink) {

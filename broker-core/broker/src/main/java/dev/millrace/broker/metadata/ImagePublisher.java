@@ -5,6 +5,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.ImageSubscriber;
 import dev.millrace.broker.metadata.image.ImageSubscribers;
+import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.statemachine.Loop;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class ImagePublisher {
     private final NavigableSet<Long> applying = new TreeSet<>();
 
     private final List<Waiter> waiters = new ArrayList<>();
-    private final Set<Uuid> otherIncarnations = new HashSet<>();
+    private final RemovedReplicas removed;
     private volatile ClusterImage image;
     private @Nullable ClusterImage published;
     private boolean stopped;
@@ -48,6 +49,7 @@ public final class ImagePublisher {
         this.loop = loop;
         this.nodeId = nodeId;
         this.incarnation = incarnation;
+        this.removed = new RemovedReplicas(nodeId);
         this.image = ClusterImage.empty(clusterId);
     }
 
@@ -65,24 +67,24 @@ public final class ImagePublisher {
         return firstApplied;
     }
 
-    /** Returns whether an image has shown another process of this broker. */
-    public boolean wasRegistered(Uuid other) {
-        return otherIncarnations.contains(other);
+    /** Returns the replicas that were removed since the subscribers' previous image. */
+    public RemovedReplicas removedReplicas() {
+        return removed;
     }
 
-    public void onChange(ImageChange change) {
+    public void onChange(ImageChange change, boolean fromSnapshot) {
         image = change.after();
-        BrokerImage own = image.broker(nodeId);
-        if (own == null || image.version() < change.before().version()) {
+        if (fromSnapshot) {
             // The earlier images may belong to metadata that the controllers have lost.
-            otherIncarnations.clear();
+            removed.clear();
+        } else {
+            removed.add(change);
         }
-        if (own == null || stopped) {
+        BrokerImage own = image.broker(nodeId);
+        if (own == null || stopped || !own.incarnation().equals(incarnation)) {
             return;
         }
-        if (!own.incarnation().equals(incarnation)) {
-            otherIncarnations.add(own.incarnation());
-        } else if (published == null) {
+        if (published == null) {
             publish(since(ClusterImage.empty(image.clusterId())), true);
         } else {
             publish(published.version() == change.before().version() ? change : since(published), false);
@@ -111,6 +113,7 @@ public final class ImagePublisher {
                     }
                     releaseWaiters();
                 }));
+        removed.clear();
     }
 
     /** Runs a task when the subscribers have applied a version, or after a short time without it. */

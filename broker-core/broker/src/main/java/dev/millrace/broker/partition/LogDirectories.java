@@ -330,8 +330,8 @@ final class LogDirectories {
             stray = DirectoryNames.stray(partitionOf(place), new Uuid(owner.getMostSignificantBits(), n));
         }
         LOG.warn(
-                "renamed a directory that the metadata does not assign to this broker; delete it unless you need its"
-                        + " records directory={} to={}",
+                "renamed a directory that the metadata does not assign to this broker, as after the restore of an older"
+                        + " backup; delete it, or restore metadata that has it and rename it back directory={} to={}",
                 place.description(),
                 disk.describe(stray));
         disk.rename(place.directory(), stray);

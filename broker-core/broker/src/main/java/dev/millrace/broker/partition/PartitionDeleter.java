@@ -27,8 +27,8 @@ final class PartitionDeleter {
     /** Running deletions, by directory name. */
     private final Map<String, CompletableFuture<Void>> deletions = new ConcurrentHashMap<>();
 
-    /** Completes when the strays from before the start are out of the way. */
-    private final CompletableFuture<Void> straysRemoved = new CompletableFuture<>();
+    /** Completes when the strays from before the start are out of the way, and the latest version is stored. */
+    private volatile CompletableFuture<Void> straysRemoved = CompletableFuture.completedFuture(null);
 
     PartitionDeleter(LogDirectories directories, Executor diskPool, LogDirMoves moves, PartitionOpener opener) {
         this.directories = directories;
@@ -37,8 +37,11 @@ final class PartitionDeleter {
         this.opener = opener;
     }
 
-    /** @param done runs on any thread once the partition is deleted, or can't be deleted */
-    void delete(Partition partition, Runnable done) {
+    /**
+     * @param keepRecords renames the directory instead, as that of a stray
+     * @param done runs on any thread once the partition is deleted, or can't be deleted
+     */
+    void delete(Partition partition, boolean keepRecords, Runnable done) {
         String name = DirectoryNames.of(partition.id());
         CompletableFuture<Void> gone = new CompletableFuture<>();
         deletions.put(name, gone);
@@ -49,7 +52,7 @@ final class PartitionDeleter {
                         true,
                         () -> diskPool.execute(() -> {
                             try {
-                                delete(partition, log);
+                                delete(partition, log, keepRecords);
                             } finally {
                                 deletions.remove(name, gone);
                                 gone.complete(null);
@@ -58,7 +61,7 @@ final class PartitionDeleter {
                         }))));
     }
 
-    private void delete(Partition partition, @Nullable PartitionLog log) {
+    private void delete(Partition partition, @Nullable PartitionLog log, boolean keepRecords) {
         TopicIdPartition id = partition.id();
         LogDirectories.Place place = directories.remove(id);
         opener.onDeleted(id);
@@ -69,7 +72,14 @@ final class PartitionDeleter {
             return;
         }
         try {
-            if (log != null) {
+            if (keepRecords) {
+                if (log != null) {
+                    Partitions.close(id, log);
+                }
+                if (place != null) {
+                    LogDirectories.renameStray(place, id.topicId());
+                }
+            } else if (log != null) {
                 log.delete(removal -> deleteLater(partition, removal));
                 if (place != null) {
                     diskPool.execute(() -> syncRename(place));
@@ -99,16 +109,18 @@ final class PartitionDeleter {
         }
     }
 
-    /** Call once, for the first image. */
-    void remove(StrayDirectories strays) {
-        if (!strays.needsDisks()) {
-            straysRemoved.complete(null);
-            return;
+    /** Call for the first image, and for each that moves a replica here, before its partitions are opened. Metadata loop only. */
+    void remove(StrayDirectories strays, long version) {
+        if (strays.needsDisks()) {
+            CompletableFuture<Void> earlier = straysRemoved;
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            straysRemoved = done;
+            earlier.thenRun(() -> diskPool.execute(() -> {
+                strays.remove(this::discard);
+                strays.storeVersion(version);
+                done.complete(null);
+            }));
         }
-        diskPool.execute(() -> {
-            strays.remove(this::discard);
-            straysRemoved.complete(null);
-        });
     }
 
     /** Runs a task once the strays from before the start are out of the way. */

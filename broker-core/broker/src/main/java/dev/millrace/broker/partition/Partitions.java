@@ -7,6 +7,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.ImageSubscriber;
 import dev.millrace.broker.metadata.image.PartitionImage;
+import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.quota.ReplicationThrottle;
 import dev.millrace.broker.statemachine.Loop;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -58,6 +60,7 @@ public final class Partitions implements ImageSubscriber {
     private final PartitionDeleter deleter;
     private final ReplicationThrottle leaderThrottle = new ReplicationThrottle();
     private @Nullable ReplicaCluster cluster;
+    private @Nullable RemovedReplicas removed;
     private StrayDirectories strays;
     private volatile boolean closeFailed;
     private boolean first = true;
@@ -82,9 +85,10 @@ public final class Partitions implements ImageSubscriber {
     }
 
     /** Makes the partitions replicas in a cluster. Call before {@link #start}. */
-    public void join(ReplicaCluster newCluster, Incarnations incarnations) {
+    public void join(ReplicaCluster newCluster, RemovedReplicas removedReplicas) {
         cluster = newCluster;
-        strays = new StrayDirectories(directories, settings.nodeId(), incarnations, opener::failDirectory);
+        removed = removedReplicas;
+        strays = new StrayDirectories(directories, settings.nodeId(), removedReplicas, opener::failDirectory);
     }
 
     /** Limits the bytes that leaders send to throttled followers. */
@@ -252,9 +256,11 @@ public final class Partitions implements ImageSubscriber {
         directories.cordon(settings.cordonedLogDirs().of(after, settings.nodeId()));
         if (first) {
             strays.select(after);
-            deleter.remove(strays);
+            deleter.remove(strays, after.version());
             countdown.acquire();
             deleter.afterStrays(countdown::release);
+        } else if (cluster != null && movesReplicaHere(change)) {
+            deleter.remove(strays, after.version());
         }
         if (first && cluster == null) {
             warnOfMissingPartitions(after);
@@ -283,6 +289,16 @@ public final class Partitions implements ImageSubscriber {
         countdown.release();
     }
 
+    /** Returns whether this broker gets a replica of a partition that is not new, and so may have been here before. */
+    private boolean movesReplicaHere(ImageChange change) {
+        return change.changedTopics().stream()
+                .flatMap(id -> Stream.ofNullable(change.after().topic(id)))
+                .anyMatch(topic -> topic.partitions().stream()
+                        .anyMatch(partition -> partition.partitionEpoch() > 0
+                                && partition.replicas().contains(settings.nodeId())
+                                && find(topic.id(), partition.partition()) == null));
+    }
+
     /**
      * Warns about a standalone node's directories without a known topic. They stay, because the metadata may have been lost instead.
      */
@@ -292,7 +308,10 @@ public final class Partitions implements ImageSubscriber {
             return topic != null && find(topic.id(), partition) != null;
         });
         if (!unknown.isEmpty()) {
-            LOG.warn("found directories of unknown topics; delete or move them directories={}", unknown);
+            LOG.warn(
+                    "found directories of topics that the metadata lacks, as after the restore of an older backup;"
+                            + " restore metadata that has them, or delete them directories={}",
+                    unknown);
         }
     }
 
@@ -329,8 +348,7 @@ public final class Partitions implements ImageSubscriber {
             int number = image.partition();
             Partition existing = number < before.length ? before[number] : null;
             if (existing != null && !image.replicas().contains(settings.nodeId())) {
-                countdown.acquire();
-                deleter.delete(existing, countdown::release);
+                delete(existing, countdown);
             } else if (existing != null) {
                 after[number] = existing;
                 countdown.acquire();
@@ -346,6 +364,13 @@ public final class Partitions implements ImageSubscriber {
                 after[number] = partition;
                 created.add(partition);
                 moves.onCreated(partition);
+            }
+        }
+        // Only metadata from another history has fewer partitions.
+        for (int number = after.length; number < before.length; number++) {
+            Partition surplus = before[number];
+            if (surplus != null) {
+                delete(surplus, countdown);
             }
         }
         byTopic.put(topic.id(), after);
@@ -395,10 +420,15 @@ public final class Partitions implements ImageSubscriber {
         }
         for (Partition partition : partitions) {
             if (partition != null) {
-                countdown.acquire();
-                deleter.delete(partition, countdown::release);
+                delete(partition, countdown);
             }
         }
+    }
+
+    private void delete(Partition partition, Countdown countdown) {
+        countdown.acquire();
+        boolean unexplained = removed != null && !removed.wasRemovedAfter(partition.id(), -1);
+        deleter.delete(partition, unexplained, countdown::release);
     }
 
     /** Runs a task regularly for every partition of the loop. */

@@ -4,6 +4,7 @@ import dev.millrace.broker.log.directory.AtomicFile;
 import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.PartitionImage;
+import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.partition.LogDirectories.Place;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -24,45 +26,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the directories that a starting broker must not use again: their topic was deleted, or their replica was moved away.
+ * Removes the directories that a starting broker must not use again, since the metadata does not assign them to it.
  *
- * <p>Metadata that was lost and founded again lacks the same topics. So each log directory names the process that used it last, and
- * its strays are deleted only if the metadata has known that process. Otherwise they are renamed. A standalone node has no such proof.
+ * <p>Metadata that was lost, or restored from a backup, lacks replicas too. So a stray is deleted only if it is among the
+ * {@link RemovedReplicas}; otherwise it is renamed. A backup may also end between a replica's move and its return. So each log
+ * directory stores the version of the last image that may have brought a replica back, and earlier moves don't count.
  */
 final class StrayDirectories {
 
     private static final Logger LOG = LoggerFactory.getLogger(StrayDirectories.class);
 
-    private static final String LAST_PROCESS = ".millrace-incarnation";
+    private static final String APPLIED_VERSION = ".millrace-metadata-version";
 
     private record Stray(Place place, Uuid topicId, boolean deletable) {}
 
     private final LogDirectories directories;
     private final int nodeId;
-    private final @Nullable Incarnations incarnations;
+    private final @Nullable RemovedReplicas removed;
     private final BiConsumer<Disk, Throwable> failDirectory;
 
     /** The topic id of each directory; null if its file is missing. */
     private final Map<Place, @Nullable Uuid> topicIds = new LinkedHashMap<>();
 
-    private final Map<Disk, Uuid> lastProcesses = new HashMap<>();
+    private final Map<Disk, Long> appliedVersions = new HashMap<>();
     private final List<Stray> strays = new ArrayList<>();
 
-    /** @param incarnations null on a standalone node, which only chooses among directories with one name */
+    /** @param removed null on a standalone node, which only chooses among directories with one name */
     StrayDirectories(
             LogDirectories directories,
             int nodeId,
-            @Nullable Incarnations incarnations,
+            @Nullable RemovedReplicas removed,
             BiConsumer<Disk, Throwable> failDirectory) {
         this.directories = directories;
         this.nodeId = nodeId;
-        this.incarnations = incarnations;
+        this.removed = removed;
         this.failDirectory = failDirectory;
     }
 
     /** Reads the owners of the scanned directories. Blocks on the disks. */
     void read() {
-        List<Place> places = incarnations == null ? directories.namesakes() : directories.all();
+        List<Place> places = removed == null ? directories.namesakes() : directories.all();
         for (Disk disk : directories.online()) {
             try {
                 for (Place place : places) {
@@ -70,8 +73,8 @@ final class StrayDirectories {
                         topicIds.put(place, place.topicId());
                     }
                 }
-                if (incarnations != null) {
-                    readLastProcess(disk);
+                if (removed != null) {
+                    readAppliedVersion(disk);
                 }
             } catch (IOException e) {
                 failDirectory.accept(disk, e);
@@ -79,14 +82,14 @@ final class StrayDirectories {
         }
     }
 
-    private void readLastProcess(Disk disk) throws IOException {
-        ByteBuffer content = AtomicFile.read(disk, LAST_PROCESS);
+    private void readAppliedVersion(Disk disk) throws IOException {
+        ByteBuffer content = AtomicFile.read(disk, APPLIED_VERSION);
         try {
             if (content != null) {
-                lastProcesses.put(disk, Uuid.fromString(Utils.utf8(content).strip()));
+                appliedVersions.put(disk, Long.parseLong(Utils.utf8(content).strip()));
             }
-        } catch (IllegalArgumentException e) {
-            LOG.warn("rewriting a damaged file file={}", disk.describe(LAST_PROCESS));
+        } catch (NumberFormatException e) {
+            LOG.warn("rewriting a damaged file file={}", disk.describe(APPLIED_VERSION));
         }
     }
 
@@ -100,7 +103,7 @@ final class StrayDirectories {
             if (directories.isOffline(place.disk()) || isAssigned(place, topicId, image)) {
                 return;
             }
-            boolean deletable = isOfThisHistory(place.disk()) && isReplica(place, topicId, image);
+            boolean deletable = topicId != null && wasRemoved(place, topicId);
             Uuid owner = Objects.requireNonNullElse(topicId, Uuid.ZERO_UUID);
             directories.forget(place).forEach(part -> strays.add(new Stray(part, owner, deletable)));
         });
@@ -116,29 +119,24 @@ final class StrayDirectories {
         return partition != null && partition.replicas().contains(nodeId);
     }
 
-    private boolean isOfThisHistory(Disk disk) {
-        Uuid process = lastProcesses.get(disk);
-        return incarnations != null
-                && process != null
-                && incarnations.wasRegistered().test(process);
-    }
-
-    /** A directory without a topic id, or with another name than its topic's, may be an operator's. */
-    private static boolean isReplica(Place place, @Nullable Uuid topicId, ClusterImage image) {
-        if (topicId == null) {
+    private boolean wasRemoved(Place place, Uuid topicId) {
+        if (removed == null) {
             return false;
         }
-        TopicImage topic = image.topic(topicId);
-        return topic == null || topic.name().equals(DirectoryNames.topic(place.directory()));
+        // The name counts too: a copy under another name is an operator's.
+        TopicIdPartition replica = new TopicIdPartition(
+                topicId, DirectoryNames.partition(place.directory()), DirectoryNames.topic(place.directory()));
+        Long applied = appliedVersions.get(place.disk());
+        return applied == null ? removed.wasDeleted(replica) : removed.wasRemovedAfter(replica, applied);
     }
 
     /** Returns whether {@link #remove} has work to do. */
     boolean needsDisks() {
-        return incarnations != null || !strays.isEmpty();
+        return removed != null || !strays.isEmpty();
     }
 
     /**
-     * Moves the selected strays out of the way, and then signs the log directories for this process. Blocks on the disks.
+     * Moves the selected strays out of the way. Blocks on the disks.
      *
      * @param discard deletes a renamed directory
      */
@@ -159,21 +157,32 @@ final class StrayDirectories {
             }
         }
         strays.clear();
-        if (incarnations != null) {
-            Uuid own = incarnations.own();
-            directories.online().forEach(disk -> sign(disk, own));
+    }
+
+    /** Stores an image's version in the log directories of a cluster's broker. Blocks on the disks. */
+    void storeVersion(long version) {
+        if (removed == null) {
+            return;
+        }
+        for (Disk disk : directories.online()) {
+            try {
+                AtomicFile.write(disk, APPLIED_VERSION, StandardCharsets.UTF_8.encode(version + "\n"));
+                disk.syncDirectory("");
+            } catch (IOException e) {
+                LOG.warn("can't write a file file={} error={}", disk.describe(APPLIED_VERSION), e.toString());
+                forgetVersion(disk);
+            }
         }
     }
 
-    private static void sign(Disk disk, Uuid process) {
+    /** An outdated version could permit a deletion, while a missing one can't. This works on a full disk too. */
+    private void forgetVersion(Disk disk) {
         try {
-            AtomicFile.write(disk, LAST_PROCESS, StandardCharsets.UTF_8.encode(process + "\n"));
-            disk.syncDirectory("");
+            if (disk.exists(APPLIED_VERSION)) {
+                disk.delete(APPLIED_VERSION);
+            }
         } catch (IOException e) {
-            LOG.warn(
-                    "the next start may keep directories of deleted topics file={} error={}",
-                    disk.describe(LAST_PROCESS),
-                    e.toString());
+            failDirectory.accept(disk, e);
         }
     }
 }

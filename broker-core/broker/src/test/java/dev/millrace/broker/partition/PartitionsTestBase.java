@@ -12,6 +12,7 @@ import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.MetadataEvent;
 import dev.millrace.broker.metadata.image.PartitionImage;
+import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.simulation.ManualLoop;
 import dev.millrace.broker.simulation.ManualMetadataLog;
 import dev.millrace.broker.simulation.RecordedCallback;
@@ -46,7 +47,10 @@ abstract class PartitionsTestBase {
     Partitions partitions;
 
     /** Makes the next start one in a cluster. */
-    Incarnations incarnations;
+    RemovedReplicas removed;
+
+    /** Whether the next changes stand for snapshots. */
+    boolean fromSnapshot;
 
     /** Starts a broker on the contents of the disks and the given metadata log. */
     void start(MetadataEntry... entries) throws IOException {
@@ -71,12 +75,17 @@ abstract class PartitionsTestBase {
                 diskPool);
         partitions.onLogDirFailure((logDir, online) -> failures.add(logDir + ", " + online.size() + " left"));
         partitions.listen("orders", new RecordingListener());
-        metadata.subscribe((change, ready) -> partitions.onImage(change, () -> {
-            notifications.add("ready");
-            ready.run();
-        }));
-        if (incarnations != null) {
-            partitions.join(new RecordingCluster(), incarnations);
+        metadata.subscribe((change, ready) -> {
+            if (removed != null && !fromSnapshot) {
+                removed.add(change);
+            }
+            partitions.onImage(change, () -> {
+                notifications.add("ready");
+                ready.run();
+            });
+        });
+        if (removed != null) {
+            partitions.join(new RecordingCluster(), removed);
         }
         partitions.start();
         metadata.start(() -> {});
@@ -86,12 +95,16 @@ abstract class PartitionsTestBase {
 
     /** Kills the process and starts another one. */
     void restart(MetadataEvent... known) throws IOException {
+        restartOn(new MetadataEntry(0, 0, List.of(known)));
+    }
+
+    void restartOn(MetadataEntry... entries) throws IOException {
         disk.killProcess();
         otherDisk.killProcess();
         partitions.close(() -> {});
         settle();
         failures.clear();
-        start(new MetadataEntry(0, 0, List.of(known)));
+        start(entries);
     }
 
     private final class RecordingListener implements PartitionListener {

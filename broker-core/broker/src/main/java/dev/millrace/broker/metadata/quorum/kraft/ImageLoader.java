@@ -9,9 +9,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.metadata.RegisterBrokerRecord;
+import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
@@ -19,6 +19,7 @@ import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.image.loader.MetadataBatchLoader;
 import org.apache.kafka.image.writer.ImageWriterOptions;
 import org.apache.kafka.image.writer.RaftSnapshotWriter;
+import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.SupportedConfigChecker;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
@@ -37,13 +38,18 @@ public final class ImageLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ImageLoader.class);
     private static final int SNAPSHOT_BATCH_RECORDS = 1024;
 
+    /** Gets each image on the metadata loop. */
+    public interface Listener {
+        void onChange(ImageChange change, boolean fromSnapshot);
+    }
+
     private record Waiter(long offset, Runnable task) {}
 
     private final RaftNode raft;
     private final QuorumSettings settings;
     private final Loop loop;
     private final Executor diskPool;
-    private final Consumer<ImageChange> onChange;
+    private final Listener listener;
     private final MetadataBatchLoader batches;
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile @Nullable Runnable onCaughtUp;
@@ -54,13 +60,12 @@ public final class ImageLoader {
     private volatile boolean writingSnapshot;
     private boolean failed;
 
-    public ImageLoader(
-            RaftNode raft, QuorumSettings settings, Loop loop, Executor diskPool, Consumer<ImageChange> onChange) {
+    public ImageLoader(RaftNode raft, QuorumSettings settings, Loop loop, Executor diskPool, Listener listener) {
         this.raft = raft;
         this.settings = settings;
         this.loop = loop;
         this.diskPool = diskPool;
-        this.onChange = onChange;
+        this.listener = listener;
         this.converted = ClusterImage.empty(raft.member().clusterId());
         this.snapshotAtMs = loop.nowMs();
         FaultHandler rethrow = (message, cause) -> {
@@ -71,7 +76,7 @@ public final class ImageLoader {
                 raft.time(),
                 rethrow,
                 (delta, image, manifest) -> {
-                    publish(image);
+                    publish(image, false);
                     maybeSnapshot(image, manifest.numBytes());
                 },
                 SupportedConfigChecker.TRUE);
@@ -79,9 +84,9 @@ public final class ImageLoader {
     }
 
     /** Returns the registered controllers that have the listener. Any thread. */
-    public List<Node> controllers(String listener) {
+    public List<Node> controllers(String listenerName) {
         return loaded.cluster().controllers().values().stream()
-                .flatMap(controller -> controller.node(listener).stream())
+                .flatMap(controller -> controller.node(listenerName).stream())
                 .toList();
     }
 
@@ -114,12 +119,13 @@ public final class ImageLoader {
         due.forEach(waiter -> waiter.task().run());
     }
 
-    private void publish(MetadataImage image) {
+    private void publish(MetadataImage image, boolean fromSnapshot) {
         ImageChange change = new ImageConversion(loaded, image, converted)
                 .build(raft.client().kraftVersion());
         loaded = image;
         converted = change.after();
-        onChange.accept(change);
+        raft.keepLog(image.cluster().brokers().values().stream().anyMatch(BrokerRegistration::fenced));
+        listener.onChange(change, fromSnapshot);
         releaseWaiters();
     }
 
@@ -177,16 +183,21 @@ public final class ImageLoader {
             load(reader::close, () -> loadBatches(reader));
         }
 
-        /** Publishes an image before each registration, which replaces an earlier one: a broker looks for its predecessors. */
+        /** Publishes an image before each record that may remove a replica, so that a broker sees the replica and then its removal. */
         private void loadBatches(Iterator<Batch<ApiMessageAndVersion>> reader) {
             for (boolean first = true; reader.hasNext(); first = false) {
                 Batch<ApiMessageAndVersion> batch = reader.next();
-                if (!first && batch.records().stream().anyMatch(one -> one.message() instanceof RegisterBrokerRecord)) {
+                if (!first && batch.records().stream().anyMatch(Commits::mayRemoveReplica)) {
                     batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
                 }
                 batches.loadBatch(batch, LeaderAndEpoch.UNKNOWN);
             }
             batches.maybeFlushBatches(LeaderAndEpoch.UNKNOWN, true);
+        }
+
+        private static boolean mayRemoveReplica(ApiMessageAndVersion record) {
+            return record.message() instanceof RemoveTopicRecord
+                    || (record.message() instanceof PartitionChangeRecord change && change.replicas() != null);
         }
 
         @Override
@@ -202,7 +213,7 @@ public final class ImageLoader {
                         reader.lastContainedLogTimestamp(),
                         true));
                 batches.resetToImage(image);
-                publish(image);
+                publish(image, true);
             });
         }
 

@@ -43,6 +43,7 @@ final class QuorumLog implements RaftLog {
     private final SnapshotFiles snapshots;
     private final LongSupplier nowMs;
     private long highWatermark;
+    private volatile long keptRecordsMax;
 
     QuorumLog(Disk disk, LongSupplier nowMs) throws IOException {
         this.nowMs = nowMs;
@@ -168,14 +169,24 @@ final class QuorumLog implements RaftLog {
         return true;
     }
 
+    /** Leaves the log untrimmed while it has fewer records than this. Any thread. */
+    void keepRecords(long max) {
+        keptRecordsMax = max;
+    }
+
     /** Keeps two snapshots and the log since the older one, so that a node that was away briefly needs no snapshot. */
     @Override
     public boolean maybeClean() {
         DiskAccess.perform(() -> log.deleteRetiredFiles(nowMs.getAsLong()));
-        return latestSnapshotId()
-                .map(snapshots.ids()::lower)
-                .map(this::deleteBeforeSnapshot)
-                .orElse(false);
+        OffsetAndEpoch older = latestSnapshotId().map(snapshots.ids()::lower).orElse(null);
+        if (older == null) {
+            return false;
+        }
+        if (log.logEndOffset() - log.logStartOffset() < keptRecordsMax) {
+            earliestSnapshotId().ifPresent(first -> DiskAccess.perform(() -> snapshots.deleteBetween(first, older)));
+            return false;
+        }
+        return deleteBeforeSnapshot(older);
     }
 
     @Override

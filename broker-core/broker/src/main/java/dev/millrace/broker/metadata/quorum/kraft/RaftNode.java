@@ -53,12 +53,16 @@ public final class RaftNode {
 
     private static final int STAGGER_STEPS = 5;
 
+    /** By default a million records: about 100 MB, or two months of an idle cluster. */
+    private static final int SNAPSHOT_BYTES_PER_KEPT_RECORD = 20;
+
     private final RaftEnvironment environment;
     private final RaftMember member;
     private final ListenerName listener;
     private final LoopTime time;
     private final RaftDriver driver;
     private final QuorumLog log;
+    private final long keptRecordsMax;
     private final Metrics metrics;
     private final PeerTraffic traffic = new PeerTraffic();
     private final KafkaRaftClient<ApiMessageAndVersion> client;
@@ -78,6 +82,7 @@ public final class RaftNode {
         this.metrics = new Metrics(time);
         this.driver = new RaftDriver(environment.loop(), cause -> fail("the metadata log has failed", cause));
         this.log = new QuorumLog(environment.disk(), time::milliseconds);
+        this.keptRecordsMax = settings.snapshotBytes() / SNAPSHOT_BYTES_PER_KEPT_RECORD;
         try {
             this.client = newClient(settings);
             client.initialize(
@@ -132,6 +137,11 @@ public final class RaftNode {
             throw new IllegalStateException(
                     "The class path has another version of kafka-raft than this release needs", e);
         }
+    }
+
+    /** Suspends the trimming of the log, up to a limit. A broker that is away needs its records to learn which replicas it may delete. */
+    void keepLog(boolean keep) {
+        log.keepRecords(keep ? keptRecordsMax : 0);
     }
 
     private boolean isReachable(int node) {

@@ -58,7 +58,17 @@ final class SnapshotFiles {
     }
 
     void deleteBefore(OffsetAndEpoch kept) throws IOException {
-        for (OffsetAndEpoch id : ids.headSet(kept)) {
+        delete(ids.headSet(kept));
+    }
+
+    void deleteBetween(OffsetAndEpoch firstKept, OffsetAndEpoch nextKept) throws IOException {
+        if (firstKept.compareTo(nextKept) < 0) {
+            delete(ids.subSet(firstKept, false, nextKept, false));
+        }
+    }
+
+    private void delete(Iterable<OffsetAndEpoch> obsolete) throws IOException {
+        for (OffsetAndEpoch id : obsolete) {
             ids.remove(id);
             disk.delete(path(id));
         }
