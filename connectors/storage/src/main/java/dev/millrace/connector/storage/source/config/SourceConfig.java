@@ -157,7 +157,7 @@ public final class SourceConfig {
 
     private static Pattern filePattern(String expression) {
         try {
-            return Pattern.compile(expression);
+            return Pattern.compile(expression, Pattern.DOTALL); // A name may have a line break.
         } catch (PatternSyntaxException e) {
             throw new SettingException(
                     FileSettings.INPUT_FILE_PATTERN, "not a regular expression: " + e.getDescription());

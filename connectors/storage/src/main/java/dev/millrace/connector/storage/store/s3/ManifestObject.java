@@ -8,18 +8,23 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.NoSuchFileException;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
-import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /** Reads and writes the object with a manifest. A write succeeds only over the version that was last read or written. */
 final class ManifestObject {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ManifestObject.class);
+
+    private static final String WRONG_ETAG = '"' + "0".repeat(32) + '"';
     private static final String UPLOAD = "upload.";
     private static final String PUBLISHED = "published";
     /** Gives each version another ETag. */
@@ -39,6 +44,7 @@ final class ManifestObject {
     private State state = ABSENT;
     private @Nullable String etag;
     private String revision = "";
+    private boolean isConditionTried;
 
     ManifestObject(S3Location object) {
         this.object = object;
@@ -73,7 +79,7 @@ final class ManifestObject {
     void write(State next) throws IOException {
         String written = UUID.randomUUID().toString();
         try {
-            etag = S3Objects.put(object, bytes(next, written), this::addCondition);
+            etag = put(bytes(next, written));
             state = next;
         } catch (UnavailableException e) {
             // After a lost answer, the SDK's retry conflicts with the first attempt.
@@ -84,9 +90,35 @@ final class ManifestObject {
         }
     }
 
-    private void addCondition(PutObjectRequest.Builder request) {
-        if (object.s3.settings().flag(S3Settings.CONDITIONAL_WRITES)) {
-            request.ifMatch(etag).ifNoneMatch(etag == null ? "*" : null);
+    private String put(byte[] contents) throws IOException {
+        if (!object.s3.settings().flag(S3Settings.CONDITIONAL_WRITES)) {
+            return S3Objects.put(object, contents, request -> {});
+        }
+        if (etag != null && !isConditionTried) {
+            Optional<String> written = putWithWrongEtag(contents);
+            isConditionTried = true;
+            if (written.isPresent()) {
+                return written.get();
+            }
+        }
+        return S3Objects.put(object, contents, request -> request.ifMatch(etag).ifNoneMatch(etag == null ? "*" : null));
+    }
+
+    /** Finds out whether the store checks the condition. One that does not would take the right ETag in the same way. */
+    private Optional<String> putWithWrongEtag(byte[] contents) throws IOException {
+        try {
+            String written = S3Objects.put(object, contents, request -> request.ifMatch(WRONG_ETAG));
+            LOG.warn(
+                    "The store of s3://{} ignores If-Match, so a task that has lost its partition can write records a second"
+                            + " time; use another store, or accept this with {}=false",
+                    object.bucket,
+                    S3Settings.CONDITIONAL_WRITES);
+            return Optional.of(written);
+        } catch (UnavailableException e) {
+            if (S3Failures.isFailedCondition(e)) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

@@ -36,6 +36,12 @@ final class S3Failures {
         if (WRONG_KEY_CODES.contains(code)) {
             return new StoreException(answer + "; check the access key and its secret", failure);
         }
+        if (code.equals("InvalidObjectState")) {
+            return new StoreException(answer + "; the object is archived: restore it, or leave it out", failure);
+        }
+        if (status == 403 && explained.contains("kms:")) {
+            return new StoreException(answer + "; grant kms:Decrypt and kms:GenerateDataKey on its key", failure);
+        }
         return switch (status) {
             case 404 -> new NoSuchFileException(subject.toString());
             case 401, 403 -> new StoreException(answer + "; check the credentials and their rights", failure);
@@ -54,6 +60,20 @@ final class S3Failures {
                         : new StoreException(
                                 explained + "; check " + S3Settings.URL + " and the s3.* settings", failure);
         };
+    }
+
+    /** Returns whether the store has refused a request because the object has another ETag. */
+    static boolean isFailedCondition(StoreException failure) {
+        return hasStatus(failure, 412);
+    }
+
+    /** Returns whether the store does not know a header of the request. Stores differ in their status for that. */
+    static boolean isUnsupported(StoreException failure) {
+        return hasStatus(failure, 501) || (hasStatus(failure, 400) && !(failure instanceof UnavailableException));
+    }
+
+    private static boolean hasStatus(StoreException failure, int status) {
+        return failure.getCause() instanceof AwsServiceException answer && answer.statusCode() == status;
     }
 
     /** @param hasWorked whether the settings have served for a request, so that missing credentials may come back */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
@@ -19,11 +20,17 @@ final class S3Listing {
 
     private S3Listing() {}
 
+    /** A page may be empty though keys follow, as after many delete markers. */
     static boolean hasKeys(S3Location folder) throws IOException {
-        return !folder.call(client ->
-                        client.listObjectsV2(request(folder).maxKeys(1).build()))
-                .contents()
-                .isEmpty();
+        ListObjectsV2Response first = folder.call(
+                client -> client.listObjectsV2(request(folder).maxKeys(1).build()));
+        if (!first.contents().isEmpty() || first.nextContinuationToken() == null) {
+            return !first.contents().isEmpty();
+        }
+        ListObjectsV2Request rest =
+                request(folder).continuationToken(first.nextContinuationToken()).build();
+        return folder.call(client ->
+                client.listObjectsV2Paginator(rest).contents().iterator().hasNext());
     }
 
     static List<Location> children(S3Location folder) throws IOException {
@@ -73,8 +80,12 @@ final class S3Listing {
                 });
     }
 
+    /** Keys may have characters that XML lacks. The SDK decodes the answer. */
     private static ListObjectsV2Request.Builder request(S3Location folder) {
-        return ListObjectsV2Request.builder().bucket(folder.bucket).prefix(folder.prefix());
+        return ListObjectsV2Request.builder()
+                .bucket(folder.bucket)
+                .prefix(folder.prefix())
+                .encodingType(EncodingType.URL);
     }
 
     private static void forEachPage(
