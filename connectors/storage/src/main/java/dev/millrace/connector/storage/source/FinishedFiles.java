@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.source;
 import dev.millrace.connector.storage.source.config.Cleanup;
 import dev.millrace.connector.storage.source.offset.Delivery;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.ChangedFileException;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import java.io.IOException;
@@ -93,19 +94,19 @@ final class FinishedFiles {
     private Outcome remove(ReadFile file) {
         Location path = file.look().path();
         try {
-            if (!path.look().equals(file.look())) {
-                return Outcome.CHANGED;
-            }
             if (cleanup.deletes(file.hasFailed())) {
-                path.deleteIfExists();
+                path.delete(file.look());
                 LOG.info("all rows are committed, deleted: file={}", path);
                 return Outcome.REMOVED;
             }
             @Nullable Location folder = cleanup.folderFor(file.look(), file.hasFailed());
             if (folder != null) {
-                LOG.info("moved: file={} to={} complete={}", path, path.moveTo(folder), !file.hasFailed());
+                Location moved = path.moveTo(folder, file.look());
+                LOG.info("moved: file={} to={} complete={}", path, moved, !file.hasFailed());
             }
             return Outcome.REMOVED;
+        } catch (ChangedFileException e) {
+            return Outcome.CHANGED;
         } catch (NoSuchFileException e) {
             LOG.debug("gone since it was read: file={}", path);
             return Outcome.REMOVED;

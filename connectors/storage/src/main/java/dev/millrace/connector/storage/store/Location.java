@@ -55,8 +55,19 @@ public interface Location extends Comparable<Location> {
 
     void deleteIfExists() throws IOException;
 
-    /** Moves the file to a folder of the same kind, under a {@linkplain #numbered numbered} name if its own is taken. */
-    Location moveTo(Location folder) throws IOException;
+    /**
+     * Deletes the file that was read.
+     *
+     * @throws ChangedFileException when another one has taken its place
+     */
+    void delete(FileLook read) throws IOException;
+
+    /**
+     * Moves the file that was read to a folder of the same kind, under a {@linkplain #numbered numbered} name if its own is taken.
+     *
+     * @throws ChangedFileException when another one has taken its place, also during the move
+     */
+    Location moveTo(Location folder, FileLook read) throws IOException;
 
     default boolean isHidden() {
         return name().startsWith(".");

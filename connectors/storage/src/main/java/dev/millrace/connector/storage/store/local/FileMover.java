@@ -16,6 +16,11 @@ import java.nio.file.StandardOpenOption;
  */
 final class FileMover {
 
+    /** Throws when another file has taken the place of the one to move. A copy leaves much time for that. */
+    interface Unchanged {
+        void require() throws IOException;
+    }
+
     private FileMover() {}
 
     /**
@@ -23,7 +28,7 @@ final class FileMover {
      *
      * @return its new path; {@code a_2.csv} when the folder has another {@code a.csv}
      */
-    static Path move(Path file, Path folder) throws IOException {
+    static Path move(Path file, Path folder, Unchanged unchanged) throws IOException {
         Files.createDirectories(folder);
         for (int number = 1; ; number++) {
             Path target = folder.resolve(Location.numbered(file.getFileName().toString(), number));
@@ -32,27 +37,36 @@ final class FileMover {
                 Files.createFile(target);
             } catch (FileAlreadyExistsException e) {
                 if (isCopy(target, file)) {
+                    unchanged.require();
                     Files.delete(file);
                     return target;
                 }
                 continue;
             }
+            boolean isCopied;
             try {
-                replace(file, target);
+                unchanged.require();
+                isCopied = renameOrCopy(file, target);
             } catch (IOException | RuntimeException e) {
                 Files.deleteIfExists(target);
                 throw e;
+            }
+            if (isCopied) {
+                unchanged.require();
+                Files.delete(file);
             }
             return target;
         }
     }
 
-    private static void replace(Path file, Path target) throws IOException {
+    /** Returns whether the file is still at its old place, too. */
+    private static boolean renameOrCopy(Path file, Path target) throws IOException {
         try {
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+            return false;
         } catch (AtomicMoveNotSupportedException e) {
             copy(file, target);
-            Files.delete(file);
+            return true;
         }
     }
 

@@ -136,8 +136,14 @@ public record LocalFile(Path path) implements Location {
     }
 
     @Override
-    public Location moveTo(Location folder) throws IOException {
-        return new LocalFile(FileMover.move(path, ((LocalFile) folder).path));
+    public void delete(FileLook read) throws IOException {
+        read.requireCurrent();
+        Files.delete(path);
+    }
+
+    @Override
+    public Location moveTo(Location folder, FileLook read) throws IOException {
+        return new LocalFile(FileMover.move(path, ((LocalFile) folder).path, read::requireCurrent));
     }
 
     @Override

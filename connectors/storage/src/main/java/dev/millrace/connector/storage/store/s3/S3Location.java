@@ -87,7 +87,7 @@ public final class S3Location implements Location {
 
     @Override
     public boolean nameMatches(PathMatcher matcher) {
-        return matcher.matches(Path.of(name()));
+        return matcher.matches(Path.of(name().replace('\0', ' '))); // A key may have NUL, but no path.
     }
 
     @Override
@@ -148,7 +148,10 @@ public final class S3Location implements Location {
         if (listed != null && listed.file() != null) {
             return listed.file();
         }
-        HeadObjectResponse head = S3Objects.head(this);
+        return lookOf(S3Objects.head(this));
+    }
+
+    FileLook lookOf(HeadObjectResponse head) {
         return lookOf(head.contentLength(), head.lastModified(), head.eTag());
     }
 
@@ -177,8 +180,13 @@ public final class S3Location implements Location {
     }
 
     @Override
-    public Location moveTo(Location folder) throws IOException {
-        return S3Objects.move(this, (S3Location) folder);
+    public void delete(FileLook read) throws IOException {
+        new ReadObject(this, read).delete();
+    }
+
+    @Override
+    public Location moveTo(Location folder, FileLook read) throws IOException {
+        return new ReadObject(this, read).moveTo((S3Location) folder);
     }
 
     @Override

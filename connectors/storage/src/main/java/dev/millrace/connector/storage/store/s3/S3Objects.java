@@ -1,11 +1,9 @@
 package dev.millrace.connector.storage.store.s3;
 
-import dev.millrace.connector.storage.store.Location;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.function.Consumer;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.utils.Md5Utils;
@@ -44,34 +42,5 @@ final class S3Objects {
                 .build();
         return object.call(client -> client.putObject(request, RequestBody.fromBytes(contents)))
                 .eTag();
-    }
-
-    /** Copies an object, unless an interrupted move has done so, and deletes it. */
-    static S3Location move(S3Location object, S3Location folder) throws IOException {
-        String etag = head(object).eTag();
-        for (int number = 1; ; number++) {
-            S3Location target = folder.resolve(Location.numbered(object.name(), number));
-            if (!exists(target)) {
-                copy(object, target);
-            } else if (!etag.equals(head(target).eTag())) {
-                continue;
-            }
-            object.deleteIfExists();
-            return target;
-        }
-    }
-
-    private static void copy(S3Location object, S3Location target) throws IOException {
-        S3Settings settings = object.s3.settings();
-        CopyObjectRequest request = CopyObjectRequest.builder()
-                .sourceBucket(object.bucket)
-                .sourceKey(object.key)
-                .destinationBucket(target.bucket)
-                .destinationKey(target.key)
-                .serverSideEncryption(settings.text(S3Settings.ENCRYPTION))
-                .ssekmsKeyId(settings.text(S3Settings.KMS_KEY))
-                .acl(settings.text(S3Settings.ACL))
-                .build();
-        target.call(client -> client.copyObject(request));
     }
 }
