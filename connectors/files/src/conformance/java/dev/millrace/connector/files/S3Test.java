@@ -106,6 +106,17 @@ class S3Test {
                 .containsExactly(1, 2);
     }
 
+    @ParameterizedTest
+    @CsvSource({"/", "/t/day=1", "/**/*.parquet"})
+    void a_delta_table_is_refused(String path) {
+        S3Server.put(bucket, "t/_delta_log/0.json", "{}");
+        S3Server.put(bucket, "t/day=1/a.parquet", "");
+
+        assertThatThrownBy(() ->
+                        worker.read(new ParquetSourceConnector(), url + path, "input.path.walk.recursively", true))
+                .hasMessageStartingWith("input.path: " + url + "/t is a Delta table");
+    }
+
     @Test
     void a_replaced_object_is_read_on_only_if_it_has_the_earlier_rows() throws Exception {
         S3Server.put(bucket, "a.jsonl", "{\"id\":1}\n");

@@ -213,7 +213,7 @@ class JsonLinesSourceTest {
 
     @Test
     void leaves_out_all_below_an_excluded_folder() throws Exception {
-        for (String name : List.of("a/_temporary/0", "a/b")) {
+        for (String name : List.of("a/drafts/0", "a/b")) {
             Files.writeString(
                     Files.createDirectories(folder.resolve(name)).resolve("a.json"), "{\"in\":\"" + name + "\"}");
         }
@@ -223,7 +223,7 @@ class JsonLinesSourceTest {
                         "input.path.walk.recursively",
                         true,
                         "input.path.walk.exclude",
-                        "_temporary")))
+                        "drafts")))
                 .containsExactly("{'in':'a/b'}");
     }
 

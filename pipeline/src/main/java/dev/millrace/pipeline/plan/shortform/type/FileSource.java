@@ -54,7 +54,6 @@ record FileSource(FileFormat format) implements SourceType {
             translateCsv(source, draft);
         } else {
             draft.set(RECURSIVE, "true");
-            draft.set("input.path.walk.exclude", "_temporary"); // Spark keeps uncommitted files there.
             source.key().forEach(column -> draft.add("key.fields", column, endpoint.at("key")));
         }
         if (source.follow() != null) {

@@ -2,6 +2,7 @@ package dev.millrace.connector.storage.source.config;
 
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.Glob;
+import dev.millrace.connector.storage.source.file.ManagedTables;
 import dev.millrace.connector.storage.source.file.PathList;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
@@ -14,11 +15,16 @@ import java.nio.file.NoSuchFileException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the files of {@code input.path}. All paths are absolute and normalized, because they identify files in stored
@@ -26,16 +32,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InputFiles {
 
+    private static final Logger LOG = LoggerFactory.getLogger(InputFiles.class);
+
+    /** These never have rows to read, so leaving them out needs no warning. */
+    private static final Set<String> WORK_FOLDERS = Set.of("_temporary", "_delta_log", "_spark_metadata");
+
     private final List<String> entries;
     private final Pattern nameInFolder;
 
     private final SourceConfig config;
     private final InstantSource clock;
+    private final ManagedTables tables;
+    private final Set<String> namesLeftOut = new HashSet<>(WORK_FOLDERS);
 
     /** Creates the search for all files of the settings that are old enough, and were not moved away by the connector. */
     public InputFiles(SourceConfig config, InstantSource clock) {
         this.config = config;
         this.clock = clock;
+        this.tables = new ManagedTables(config.excludedFolders());
+        this.namesLeftOut.addAll(config.excludedFolders());
         this.entries = PathList.entries(config.inputPath(), this::mayExist);
         this.nameInFolder = config.inputFilePattern();
         requireOutside(config.cleanup().folders());
@@ -111,7 +126,7 @@ public final class InputFiles {
     private Collection<Location> find(String entry) throws IOException {
         Location path = path(entry);
         if (path.isFolder()) {
-            return folder(path);
+            return withRows(folder(path), path, folder -> false);
         }
         if (path.exists()) {
             return List.of(path);
@@ -125,13 +140,43 @@ public final class InputFiles {
             if (isExcluded(folder, top)) {
                 continue;
             }
-            for (Location child : folder.children()) {
+            for (Location child : tables.childrenOf(folder)) {
                 if (isInput(child) && child.isFile()) {
                     files.add(child);
                 }
             }
         }
         return files;
+    }
+
+    /** Leaves out the files that Hive, Spark and pyarrow don't count as rows, and refuses those that only a log can judge. */
+    private List<Location> withRows(Collection<Location> found, Location top, Predicate<Location> isAskedFor)
+            throws IOException {
+        List<Location> files = found.stream()
+                .filter(file -> !isInWorkFolder(file, top, isAskedFor))
+                .toList();
+        tables.requireNoneHas(files, FileSettings.WALK_EXCLUDE);
+        return files;
+    }
+
+    private boolean isInWorkFolder(Location entry, Location top, Predicate<Location> isAskedFor) {
+        Location folder = entry.parent();
+        if (folder == null || folder.equals(top) || entry.equals(top)) {
+            return false;
+        }
+        if (isInWorkFolder(folder, top, isAskedFor)) {
+            return true;
+        }
+        if (!folder.name().startsWith("_") || folder.name().contains("=") || isAskedFor.test(folder)) {
+            return false;
+        }
+        if (namesLeftOut.add(folder.name())) {
+            LOG.warn(
+                    "The files in {} are left out, as its name begins with _; to read them, add it to {}",
+                    folder,
+                    FileSettings.INPUT_PATH);
+        }
+        return true;
     }
 
     private boolean isExcluded(@Nullable Location folder, Location top) {
@@ -158,9 +203,10 @@ public final class InputFiles {
                 && (!file.isHidden() || nameInFolder.pattern().startsWith("\\."));
     }
 
-    private static Collection<Location> glob(Location pattern) throws IOException {
+    private Collection<Location> glob(Location pattern) throws IOException {
         try {
-            return new Glob(pattern).files();
+            Glob glob = new Glob(pattern);
+            return withRows(glob.files(tables), glob.root(), glob::asksFor);
         } catch (PatternSyntaxException e) {
             throw new SettingException(FileSettings.INPUT_PATH, "'" + pattern + "' is no glob: " + e.getDescription());
         } catch (InvalidPathException e) {

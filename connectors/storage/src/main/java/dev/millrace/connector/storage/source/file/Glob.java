@@ -75,16 +75,30 @@ public final class Glob {
         return text.chars().anyMatch(c -> CHARACTERS.indexOf(c) >= 0);
     }
 
+    /** Returns the folder before the first part with a wildcard. */
+    public Location root() {
+        return root;
+    }
+
+    /** Returns whether a part matches the folder, and begins with the same character as its name. */
+    public boolean asksFor(Location folder) {
+        return alternatives.stream()
+                .flatMap(List::stream)
+                .filter(part -> part.text().regionMatches(0, folder.name(), 0, 1))
+                .anyMatch(part -> part.text().equals(folder.name()) || part.matches(folder));
+    }
+
     /** Returns the matching regular files, sorted by name. */
-    public Set<Location> files() throws IOException {
+    public Set<Location> files(ManagedTables tables) throws IOException {
         Set<Location> found = new TreeSet<>();
         for (List<Part> parts : alternatives) {
-            collect(root, parts, found);
+            collect(root, parts, tables, found);
         }
         return found;
     }
 
-    private static void collect(Location folder, List<Part> parts, Set<Location> found) throws IOException {
+    private static void collect(Location folder, List<Part> parts, ManagedTables tables, Set<Location> found)
+            throws IOException {
         if (parts.isEmpty()) {
             if (folder.isFile()) {
                 found.add(folder);
@@ -95,16 +109,16 @@ public final class Glob {
         List<Part> rest = parts.subList(1, parts.size());
         if (part.text().equals(ANY_FOLDERS)) {
             for (Location below : folder.foldersBelow()) {
-                collect(below, rest.isEmpty() ? List.of(Part.of("*")) : rest, found);
+                collect(below, rest.isEmpty() ? List.of(Part.of("*")) : rest, tables, found);
             }
         } else if (part.matcher() == null) {
-            collect(folder.resolve(part.text()), rest, found);
+            collect(folder.resolve(part.text()), rest, tables, found);
         } else {
-            List<Location> children = folder.children();
+            List<Location> children = tables.childrenOf(folder);
             boolean isName = children.stream().anyMatch(child -> child.name().equals(part.text()));
             for (Location child : children) {
                 if (isName ? child.name().equals(part.text()) : part.matches(child)) {
-                    collect(child, rest, found);
+                    collect(child, rest, tables, found);
                 }
             }
         }

@@ -9,13 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InputFilesTest {
+
+    private static final String RECURSIVE = "input.path.walk.recursively";
+    private static final String EXCLUDE = "input.path.walk.exclude";
 
     @TempDir
     Path folder;
@@ -28,9 +34,12 @@ class InputFilesTest {
         }
     }
 
-    private static InputFiles input(String path, String pattern) {
-        var settings = new AbstractConfig(
-                FileSettings.definition(pattern), Map.of("topic", "rows", "input.path", path), false);
+    private static InputFiles input(String path, String pattern, String... more) {
+        Map<String, String> given = new HashMap<>(Map.of("topic", "rows", "input.path", path));
+        for (int i = 0; i < more.length; i += 2) {
+            given.put(more[i], more[i + 1]);
+        }
+        var settings = new AbstractConfig(FileSettings.definition(pattern), given, false);
         return new InputFiles(new SourceConfig(settings), Clock.systemUTC());
     }
 
@@ -39,8 +48,8 @@ class InputFilesTest {
         return list(entry, ".*\\.csv");
     }
 
-    private List<String> list(String entry, String pattern) {
-        return input(folder + "/" + entry, pattern).list().stream()
+    private List<String> list(String entry, String pattern, String... more) {
+        return input(folder + "/" + entry, pattern, more).list().stream()
                 .map(file -> folder.relativize(Path.of(file.toString())).toString())
                 .toList();
     }
@@ -83,6 +92,53 @@ class InputFilesTest {
         assertThat(list("")).containsExactly("a.csv");
         assertThat(list("._*")).containsExactly("._a.csv");
         assertThat(list("", "\\..*")).containsExactly("._a.csv");
+    }
+
+    @Test
+    void leaves_out_folders_that_begin_with_an_underscore_unless_one_asks_for_them() throws IOException {
+        files("_a.csv", "_op=c/b.csv", "x/_temporary/0/c.csv", "_old/d.csv", "_old/y/e.csv");
+        assertThat(list("**/*.csv")).containsExactly("_a.csv", "_op=c/b.csv");
+        assertThat(list("*/*.csv")).containsExactly("_op=c/b.csv");
+        assertThat(list("", ".*", RECURSIVE, "true")).containsExactly("_a.csv", "_op=c/b.csv");
+        assertThat(list("_old", ".*", RECURSIVE, "true")).containsExactly("_old/d.csv", "_old/y/e.csv");
+        assertThat(list("_o*/*.csv")).containsExactly("_old/d.csv", "_op=c/b.csv");
+        assertThat(list("*/_temporary/**")).containsExactly("x/_temporary/0/c.csv");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "_delta_log, 00000000000000000010.checkpoint.parquet, a Delta table",
+        ".hoodie, hoodie.properties, a Hudi table",
+        "metadata, v1.metadata.json, an Iceberg table",
+        "metadata, 00001-9c12d441-03fe-4693-9a96-a0705ddf69c1.gz.metadata.json, an Iceberg table",
+        "_spark_metadata, 0, the output of a Spark stream"
+    })
+    void refuses_the_files_of_a_table_with_a_log(String log, String entry, String kind) throws IOException {
+        files("t/" + log + "/" + entry, "t/data/a.parquet", "plain/b.parquet", "plain/metadata/notes.metadata.json");
+        String names = ".*\\.parquet";
+
+        for (String path : List.of("", "t", "t/data", "**/*.parquet", "*/data/*", "t/data/*.parquet")) {
+            assertThatThrownBy(() -> list(path, names, RECURSIVE, "true"), path)
+                    .isInstanceOf(SettingException.class)
+                    .hasMessageStartingWith("input.path: " + folder.resolve("t") + " is " + kind)
+                    .hasMessageContaining(EXCLUDE + "=" + log);
+        }
+        assertThat(list("t", names, RECURSIVE, "true", EXCLUDE, log)).containsExactly("t/data/a.parquet");
+        assertThat(list("", names, RECURSIVE, "true", EXCLUDE, "t")).containsExactly("plain/b.parquet");
+        assertThat(list("t/data/a.parquet")).hasSize(1);
+        assertThat(list("t/" + log + "/*")).hasSize(1);
+    }
+
+    @Test
+    void refuses_a_followed_folder_once_it_has_a_log_but_not_its_files_of_other_formats() throws IOException {
+        files("a.parquet", "b.csv");
+        InputFiles followed = input(folder.toString(), ".*");
+        assertThat(followed.listPresent()).hasSize(2);
+
+        files("_delta_log/0.json");
+
+        assertThatThrownBy(followed::listPresent).hasMessageContaining("is a Delta table");
+        assertThat(list("")).containsExactly("b.csv");
     }
 
     @Test
