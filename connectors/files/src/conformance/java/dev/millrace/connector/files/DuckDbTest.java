@@ -11,8 +11,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -56,6 +60,9 @@ class DuckDbTest {
             local_timestamp(9)|TIMESTAMP_NS|2026-03-29T02:30:00.123456789
             [[int32]]|INTEGER[][]|[[1,null],[],null]
             """;
+
+    private static final List<String> PLACES = Arrays.asList(
+            "Côte d'Ivoire", "日本", "", null, "%", "%41", "a/b", "a=b", "a + b", "..", "😀", "日".repeat(80), "x".repeat(249));
 
     private static Connection duck;
 
@@ -152,6 +159,56 @@ class DuckDbTest {
         assertThat(read).hasSize(10_000);
         assertThat(sql("SELECT count(*) FROM (%s INTERSECT FROM '%s/rows*.parquet')", rows, folder))
                 .isEqualTo("10000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void duckdb_and_we_read_the_values_of_our_folders(boolean areInFiles) throws Exception {
+        List<String> places = new ArrayList<>(PLACES);
+        places.addAll(List.of("NULL", "null", "__HIVE_DEFAULT_PARTITION__"));
+        List<Map<String, Object>> rows = new ArrayList<>();
+        for (String place : places) {
+            rows.add(new HashMap<>(Map.of("id", rows.size())));
+            rows.get(rows.size() - 1).put("place", place);
+        }
+        worker.write(
+                new ParquetSinkConnector(),
+                folder,
+                rows,
+                "partition.field.name",
+                "place",
+                "partition.fields.in.files",
+                areInFiles);
+
+        for (int id = 0; id < places.size(); id++) {
+            assertThat(sql("SELECT place FROM '%s/**/*.parquet' WHERE id = %d", folder, id))
+                    .isEqualTo(places.get(id));
+        }
+        assertThat(sql("SELECT id FROM '%s/**/*.parquet' WHERE place = '日本'", folder))
+                .isEqualTo("1");
+        assertThat(sql("SELECT bool_or(name = 'place')::VARCHAR FROM parquet_schema('%s/**/*.parquet')", folder))
+                .isEqualTo(String.valueOf(areInFiles));
+        assertThat(placesById(Format.PARQUET.readAll(worker, folder))).isEqualTo(places);
+    }
+
+    @Test
+    void we_read_the_values_of_its_folders() throws Exception {
+        List<String> places = new ArrayList<>(PLACES.subList(0, 11));
+        places.add("NULL");
+        String list = places.stream()
+                .map(place -> place == null ? "NULL" : "$$" + place + "$$")
+                .collect(Collectors.joining(",", "[", "]"));
+
+        assertThat(placesById(readDucks(
+                        "SELECT unnest(range(12)) AS id, unnest(" + list + ") AS place", ", PARTITION_BY (place)")))
+                .isEqualTo(places);
+    }
+
+    private static List<String> placesById(List<SourceRecord> records) {
+        return records.stream()
+                .sorted(Comparator.comparingInt(Format::id))
+                .map(record -> ((Struct) record.value()).getString("place"))
+                .toList();
     }
 
     @Test

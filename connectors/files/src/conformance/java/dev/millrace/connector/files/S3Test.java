@@ -93,6 +93,28 @@ class S3Test {
     }
 
     @Test
+    void folders_may_have_any_characters() throws Exception {
+        List<String> places = List.of("Côte d'Ivoire", "日".repeat(83), "a + \u0001\uFFFF", "");
+        List<Map<String, Object>> rows = places.stream()
+                .map(place -> Map.<String, Object>of("id", 1, "place", place))
+                .toList();
+
+        worker.write(
+                new ParquetSinkConnector(),
+                url,
+                rows,
+                "partition.field.name",
+                "place",
+                "partition.fields.in.files",
+                false);
+
+        assertThat(S3Server.keys(bucket)).anyMatch(key -> key.startsWith("place=Côte d%27Ivoire/"));
+        assertThat(Format.PARQUET.readAll(worker, url))
+                .extracting(record -> ((Struct) record.value()).getString("place"))
+                .containsExactlyInAnyOrderElementsOf(places);
+    }
+
+    @Test
     void a_listing_has_all_pages_and_any_names() throws Exception {
         IntStream.range(0, 1001).parallel().forEach(i -> S3Server.put(bucket, "in/" + i, ""));
         S3Server.put(bucket, "in/z + 5%.jsonl", "{\"id\":1}");

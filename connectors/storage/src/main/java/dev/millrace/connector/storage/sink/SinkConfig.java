@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.sink;
 import dev.millrace.connector.storage.Compression;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.sink.row.FileNameTemplate;
+import dev.millrace.connector.storage.sink.row.FolderValues;
 import dev.millrace.connector.storage.sink.row.PartitionFolders;
 import dev.millrace.connector.storage.sink.row.PathSegment;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
@@ -95,11 +96,23 @@ public final class SinkConfig implements AutoCloseable {
             TimeFolders time = pattern.isEmpty()
                     ? null
                     : new TimeFolders(pattern, zone, settings.getLong(SinkSettings.DURATION_MS), timeSource());
-            return new PartitionFolders(settings.getList(SinkSettings.FOLDER_FIELDS), ValueText.plain(zone), time);
+            var values = new FolderValues(
+                    ValueText.plain(zone),
+                    output.takesUnicodeNames(),
+                    fieldsOnlyInFolders(),
+                    settings.getBoolean(SinkSettings.EMPTY_AS_NULL));
+            return new PartitionFolders(settings.getList(SinkSettings.FOLDER_FIELDS), values, time);
         } catch (IllegalArgumentException e) {
             throw new SettingException(
                     SinkSettings.PATH_FORMAT, e.getMessage() + "; put text in single quotes, as in 'day'=YYYY-MM-dd");
         }
+    }
+
+    private List<String> fieldsOnlyInFolders() {
+        return settings.typeOf(SinkSettings.FOLDER_FIELDS_IN_FILES) == null
+                        || settings.getBoolean(SinkSettings.FOLDER_FIELDS_IN_FILES)
+                ? List.of()
+                : settings.getList(SinkSettings.FOLDER_FIELDS);
     }
 
     private TimeFolders.Source timeSource() {
@@ -151,7 +164,8 @@ public final class SinkConfig implements AutoCloseable {
             return new RecordColumns(
                     parts,
                     settings.getList(SinkSettings.FIELDS),
-                    choice(SinkSettings.NESTED).equals("FLATTEN"));
+                    choice(SinkSettings.NESTED).equals("FLATTEN"),
+                    fieldsOnlyInFolders());
         } catch (IllegalArgumentException e) {
             throw new SettingException(SinkSettings.PARTS, String.valueOf(e.getMessage()));
         }

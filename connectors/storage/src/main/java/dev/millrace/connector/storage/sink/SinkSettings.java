@@ -25,6 +25,8 @@ public final class SinkSettings {
     public static final String NULL_VALUES = "behavior.on.null.values";
     public static final String COMPRESSION = "file.compression.type";
     public static final String FOLDER_FIELDS = "partition.field.name";
+    public static final String FOLDER_FIELDS_IN_FILES = "partition.fields.in.files";
+    public static final String EMPTY_AS_NULL = "partition.empty.as.null";
     public static final String PATH_FORMAT = "path.format";
     public static final String DURATION_MS = "partition.duration.ms";
     public static final String TIME_EXTRACTOR = "timestamp.extractor";
@@ -136,6 +138,12 @@ public final class SinkSettings {
                         List.of(),
                         Importance.MEDIUM,
                         "The fields whose values make folders, as in country=DE.")
+                .define(
+                        EMPTY_AS_NULL,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether empty text goes to the folder of null, as in Spark, which refuses a folder such as country=.")
                 .define(
                         PATH_FORMAT,
                         ConfigDef.Type.STRING,

@@ -6,6 +6,7 @@ import dev.millrace.connector.storage.source.offset.FileMatch;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.source.offset.KnownFile;
 import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.connector.storage.store.FolderFields;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,9 @@ final class FileContents implements FileMatch.Contents {
 
     @Override
     public boolean continues(FileLook file, KnownFile known) {
+        if (format.hasFolderFields() && FolderFields.differ(file.path(), known.path())) {
+            return false;
+        }
         FilePosition position = known.position();
         if (position == null || file.equals(known.look()) || known.isSameObject(file)) {
             return true;

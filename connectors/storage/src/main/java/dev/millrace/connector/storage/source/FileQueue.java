@@ -45,6 +45,7 @@ final class FileQueue {
     private final FileContents contents;
     private final FileRegister register;
     private final FinishedFiles finished;
+    private final FolderColumns folders;
     private final RemainingRecords remaining = new RemainingRecords();
     private final Deque<KnownFile> waiting = new ArrayDeque<>();
 
@@ -64,6 +65,7 @@ final class FileQueue {
         this.input = new InputFiles(config, clock);
         this.contents = new FileContents(format);
         this.register = new FileRegister(config, store, contents);
+        this.folders = new FolderColumns(format);
         this.finished = new FinishedFiles(config.cleanup(), offsets);
     }
 
@@ -145,7 +147,7 @@ final class FileQueue {
                     return null;
                 }
                 OpenFile opened = OpenFile.open(look, format, resumeAt(file, look));
-                return new FileRecords(opened, format, file, store::newName);
+                return new FileRecords(opened, format, file, store::newName, folders);
             } catch (UnavailableException | UncheckedIOException e) {
                 waiting.addFirst(file);
                 throw e;

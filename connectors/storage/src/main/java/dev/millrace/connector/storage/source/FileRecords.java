@@ -41,6 +41,7 @@ public final class FileRecords implements Closeable {
     private final FileLook look;
     private final Supplier<String> newName;
     private final String headerPrefix;
+    private final FolderColumns folders;
     /** The name of the source partition; empty until there is a record. */
     private String name;
 
@@ -64,13 +65,19 @@ public final class FileRecords implements Closeable {
     private final @Nullable FileMetadata metadata;
     private final ProcessingFlag flag;
 
+    /** Creates the records of a file that is read outside a task. */
+    public FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName)
+            throws IOException {
+        this(file, format, known, newName, new FolderColumns(format));
+    }
+
     /**
      * Creates the records.
      *
      * @param known the file as it was known when it was opened
      * @param newName returns the name of a new source partition
      */
-    public FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName)
+    FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName, FolderColumns folders)
             throws IOException {
         this.file = file;
         this.config = format.config();
@@ -80,6 +87,7 @@ public final class FileRecords implements Closeable {
         this.metadata = config.hasMetadataHeaders() ? new FileMetadata(look) : null;
         this.flag = new ProcessingFlag(look.path(), config.processingExtension());
         this.newName = newName;
+        this.folders = folders;
         this.headerPrefix = format.name() + ".";
         this.name = known.name();
         this.partition = FilePosition.partition(name);
@@ -203,6 +211,7 @@ public final class FileRecords implements Closeable {
     private @Nullable SourceRecord record(RowCursor row) {
         try {
             Struct value = row.value();
+            Struct whole = folders.addTo(value, look.path());
             RecordShape shape = row.shape();
             line = row.line();
             return new SourceRecord(
@@ -212,8 +221,8 @@ public final class FileRecords implements Closeable {
                     null,
                     shape.keySchema(),
                     shape.key(value),
-                    value.schema(),
-                    value,
+                    whole.schema(),
+                    whole,
                     config.timestampMode() == TimestampMode.FILE_TIME
                             ? (Long) look.modified().toMillis()
                             : shape.timestamp(value),

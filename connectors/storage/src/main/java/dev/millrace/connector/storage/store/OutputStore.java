@@ -23,6 +23,9 @@ public interface OutputStore {
 
     boolean exists(String name) throws IOException;
 
+    /** Returns whether a name with other characters than ASCII reaches its readers as UTF-8. */
+    boolean takesUnicodeNames();
+
     /** Returns the store of a topic partition, whose manifest has this name. */
     PartitionStore partition(String manifest, String connector, TopicPartition partition);
 

@@ -42,6 +42,12 @@ public final class ParquetSinkFormat implements SinkFormat {
                     Importance.MEDIUM,
                     "The compression of pages: none, snappy, gzip or zstd.")
             .define(
+                    SinkSettings.FOLDER_FIELDS_IN_FILES,
+                    ConfigDef.Type.BOOLEAN,
+                    true,
+                    Importance.MEDIUM,
+                    "Whether the files also have the fields of partition.field.name. pandas reads the folder only without them.")
+            .define(
                     ROW_GROUP_BYTES,
                     ConfigDef.Type.INT,
                     16 << 20,

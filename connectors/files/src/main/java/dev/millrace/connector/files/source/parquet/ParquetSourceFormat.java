@@ -11,13 +11,13 @@ import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.values.Printable;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -29,31 +29,22 @@ public final class ParquetSourceFormat implements SourceFormat {
 
     private static final Logger LOG = LoggerFactory.getLogger(ParquetSourceFormat.class);
 
-    private static final String FOLDER_FIELDS = "partition.fields.enabled";
     private static final String MAGIC = "PAR1";
     /** The magic at both ends, and the footer's length. */
     private static final int FILE_BYTES_MIN = 12;
 
     private final SourceConfig config;
     private final KeyShape key;
-    private final boolean hasFolderFields;
     private @Nullable Location awaited;
 
     public ParquetSourceFormat(Map<String, String> given) {
         var settings = new AbstractConfig(definition(), given, false);
         config = new SourceConfig(settings);
         key = RecordKey.of(settings);
-        hasFolderFields = settings.getBoolean(FOLDER_FIELDS);
     }
 
     public static ConfigDef definition() {
-        return RecordKey.define(FileSettings.definition("(?i).*\\.parquet"))
-                .define(
-                        FOLDER_FIELDS,
-                        ConfigDef.Type.BOOLEAN,
-                        true,
-                        Importance.LOW,
-                        "Whether a folder such as day=2026-03-01 adds a field of text, unless the file has it.");
+        return RecordKey.define(FileSettings.definition("(?i).*\\.parquet"));
     }
 
     @Override
@@ -71,6 +62,11 @@ public final class ParquetSourceFormat implements SourceFormat {
         return false;
     }
 
+    @Override
+    public boolean hasFolderFields() {
+        return config.hasFolderFields().orElse(true);
+    }
+
     /** Waits for the end of a followed file that is still being written. */
     @Override
     public @Nullable RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException {
@@ -82,7 +78,7 @@ public final class ParquetSourceFormat implements SourceFormat {
             return new ParquetRows(
                     path,
                     new ParquetInput(file.bytes(), size),
-                    hasFolderFields ? FolderFields.of(path) : Map.of(),
+                    hasFolderFields() ? FolderFields.of(path) : Map.of(),
                     schema -> shape(path, schema),
                     position);
         }

@@ -157,7 +157,8 @@ final class RowAssembly extends RecordMaterializer<Struct> {
         constants.forEach((name, text) -> {
             if (builder.fields().stream().noneMatch(field -> field.name().equalsIgnoreCase(name))) {
                 builder.field(name, Schema.OPTIONAL_STRING_SCHEMA);
-                values.add(() -> text);
+                String value = hints.folderValue(text);
+                values.add(() -> value);
             }
         });
         Schema schema = builder.build();

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes file names from a template such as <code>{{topic}}/{{partition}}-{{start_offset:padding=true}}.csv</code>. Records whose
@@ -47,6 +48,7 @@ public final class FileNameTemplate {
     private final Set<String> variables = new HashSet<>();
     private final ZoneId zone;
     private final String template;
+    private final FolderValues folderValues;
 
     /**
      * @param zone for the record's time
@@ -57,6 +59,7 @@ public final class FileNameTemplate {
     public FileNameTemplate(String template, ZoneId zone, PartitionFolders folders) {
         this.zone = zone;
         this.template = template;
+        this.folderValues = folders.values();
         int lastName = VARIABLE.matcher(template)
                         .replaceAll(match -> "x".repeat(match.group().length()))
                         .lastIndexOf('/')
@@ -79,8 +82,11 @@ public final class FileNameTemplate {
         Matcher variable = VARIABLE.matcher(template);
         int start = 0;
         while (variable.find()) {
-            addText(template.substring(start, variable.start()));
-            parts.add(part(variable));
+            String before = template.substring(start, variable.start());
+            addText(before);
+            boolean isFolderValue = before.matches(start == 0 ? "(.*/)?[^/=]+=" : ".*/[^/=]+=")
+                    && template.startsWith("/", variable.end());
+            parts.add(part(variable, isFolderValue ? before.substring(before.lastIndexOf('/') + 1) : null));
             variables.add(variable.group("name"));
             start = variable.end();
         }
@@ -103,7 +109,8 @@ public final class FileNameTemplate {
         }
     }
 
-    private Part part(Matcher variable) {
+    /** @param folderStart such as {@code country=}, if the variable is the rest of that folder's name */
+    private Part part(Matcher variable, @Nullable String folderStart) {
         String name = variable.group("name");
         String key = variable.group("key");
         String value =
@@ -131,7 +138,10 @@ public final class FileNameTemplate {
             return timestamp(value);
         }
         if (name.equals("field") && "name".equals(key) && !value.isEmpty()) {
-            return field(value);
+            return folderStart == null
+                    ? field(value)
+                    : (record, startOffset) ->
+                            folderValues.value(folderStart, value, Fields.find(record.value(), value));
         }
         throw new IllegalArgumentException(variable.group() + " is unknown; there are " + VARIABLES);
     }

@@ -1,8 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
 import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
 import java.util.List;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
@@ -15,10 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param time null for no folders by time
  */
 public record PartitionFolders(
-        List<String> fields, ValueText text, @Nullable TimeFolders time) {
-
-    /** The value that warehouses read as null. */
-    public static final String NULL = "__HIVE_DEFAULT_PARTITION__";
+        List<String> fields, FolderValues values, @Nullable TimeFolders time) {
 
     boolean isEmpty() {
         return fields.isEmpty() && time == null;
@@ -28,31 +23,33 @@ public record PartitionFolders(
     String of(SinkRecord record) throws RecordException {
         StringBuilder folders = new StringBuilder();
         for (String field : fields) {
-            folders.append(escaped(field))
-                    .append('=')
-                    .append(value(record, field))
+            String start = values.name(field) + "=";
+            folders.append(start)
+                    .append(values.value(start, field, find(record, field)))
                     .append('/');
         }
-        return time == null
-                ? folders.toString()
-                : folders.append(time.of(record)).toString();
+        for (String folder : time == null ? List.<String>of() : time.of(record)) {
+            checkHidden(folder, record);
+            folders.append(PathSegment.of(folder)).append('/');
+        }
+        return folders.toString();
     }
 
-    private String value(SinkRecord record, String name) throws RecordException {
+    private static @Nullable SchemaAndValue find(SinkRecord record, String name) throws RecordException {
         SchemaAndValue field = Fields.find(record.value(), name);
         if (field == null
                 && record.value() instanceof Struct struct
                 && struct.schema().field(name.split("\\.", 2)[0]) == null) {
             throw new RecordException("the record has no field '" + name + "'; check partition.field.name");
         }
-        try {
-            return field == null || field.value() == null ? NULL : escaped(text.of(field.schema(), field.value()));
-        } catch (ValueException e) {
-            throw new RecordException(name, e);
-        }
+        return field;
     }
 
-    private static String escaped(String text) {
-        return text.isEmpty() ? text : PathSegment.withoutEquals(text);
+    private void checkHidden(String folder, SinkRecord record) {
+        int equals = folder.indexOf('=');
+        SchemaAndValue field = equals < 1 ? null : Fields.find(record.value(), folder.substring(0, equals));
+        if (field != null) {
+            values.checkHidden(folder.substring(0, equals), folder.substring(equals + 1), field);
+        }
     }
 }

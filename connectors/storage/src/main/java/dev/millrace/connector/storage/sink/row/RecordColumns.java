@@ -37,6 +37,7 @@ public final class RecordColumns {
     private final List<String> partNames;
     private final List<String> valueFields;
     private final boolean flattens;
+    private final List<String> leftOut;
 
     /**
      * @param partNames in the order of the columns
@@ -45,6 +46,12 @@ public final class RecordColumns {
      * @throws IllegalArgumentException for an unknown part
      */
     public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens) {
+        this(partNames, valueFields, flattens, List.of());
+    }
+
+    /** @param leftOut the fields that get no column */
+    public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens, List<String> leftOut) {
+        this.leftOut = leftOut;
         this.valueFields = valueFields.stream().distinct().toList();
         this.flattens = flattens;
         this.partNames = partNames;
@@ -60,7 +67,7 @@ public final class RecordColumns {
             return this;
         }
         Map<String, @Nullable Object> value = fieldsOf(first.value());
-        var columns = new RecordColumns(partNames, valueFields, flattens);
+        var columns = new RecordColumns(partNames, valueFields, flattens, leftOut);
         if (hasFields(first.key())) {
             List<String> lacking = fieldsOf(first.key()).keySet().stream()
                     .filter(name -> !value.containsKey(name))
@@ -91,10 +98,12 @@ public final class RecordColumns {
         return fields;
     }
 
-    private static void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
+    private void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
         for (String name : names) {
             SchemaAndValue field = Fields.find(fields, name);
-            row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
+            if (!leftOut.contains(name)) {
+                row.put(name, field == null ? null : field.schema(), field == null ? null : field.value());
+            }
         }
     }
 
@@ -130,7 +139,7 @@ public final class RecordColumns {
             into.endPart();
         }
         if (columns.count() == 0) {
-            throw new RecordException("the record has no fields");
+            throw new RecordException("the record has no fields" + (leftOut.isEmpty() ? "" : " but those of its folders"));
         }
     }
 
@@ -176,6 +185,9 @@ public final class RecordColumns {
 
     private void readField(String name, @Nullable Schema schema, @Nullable Object value, Row row)
             throws RecordException {
+        if (leftOut.contains(name)) {
+            return;
+        }
         // A missing struct has the same columns as a present one.
         boolean isNested =
                 value == null ? schema != null && ValueType.of(schema) == ValueType.STRUCT : hasFields(value);
@@ -219,6 +231,6 @@ public final class RecordColumns {
 
     /** Returns whether the columns are the fields of the value, and nothing else. */
     public boolean isWholeValue() {
-        return parts.size() == 1 && partNames.get(0).equals("value") && valueFields.isEmpty() && !flattens;
+        return parts.size() == 1 && partNames.get(0).equals("value") && valueFields.isEmpty() && !flattens && leftOut.isEmpty();
     }
 }

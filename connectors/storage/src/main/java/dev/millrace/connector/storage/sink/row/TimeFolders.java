@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -76,19 +78,13 @@ public final class TimeFolders {
         };
     }
 
-    /** Returns the folders, each with a slash after it. */
-    String of(SinkRecord record) throws RecordException {
+    /** Returns the names of the folders, the highest first. */
+    List<String> of(SinkRecord record) throws RecordException {
         long epochMs = source.of(record);
         ZonedDateTime time = Instant.ofEpochMilli(epochMs).atZone(zone);
         // Rounds on the zone's clocks, so that a day begins at their midnight also when they are changed.
         long excessMs = Math.floorMod(epochMs + time.getOffset().getTotalSeconds() * 1000L, durationMs);
-        StringBuilder folders = new StringBuilder();
-        for (String name : format.format(time.with(time.toLocalDateTime().minus(Duration.ofMillis(excessMs))))
-                .split("/")) {
-            if (!name.isEmpty()) {
-                folders.append(PathSegment.of(name)).append('/');
-            }
-        }
-        return folders.toString();
+        String path = format.format(time.with(time.toLocalDateTime().minus(Duration.ofMillis(excessMs))));
+        return Stream.of(path.split("/")).filter(name -> !name.isEmpty()).toList();
     }
 }

@@ -29,6 +29,7 @@ public final class FileSettings {
     static final String SORT_ATTRIBUTES = "files.sort.attributes";
     static final String WALK_RECURSIVELY = "input.path.walk.recursively";
     static final String WALK_EXCLUDE = "input.path.walk.exclude";
+    public static final String FOLDER_FIELDS = "partition.fields.enabled";
     static final String METADATA_LOCATION = "metadata.location";
     static final String TIMESTAMP_MODE = "timestamp.mode";
 
@@ -176,7 +177,13 @@ public final class FileSettings {
                         ConfigDef.Type.LIST,
                         List.of(),
                         ConfigDef.Importance.LOW,
-                        "The names of folders that such a walk leaves out.")
+                        "The names of folders that such a walk leaves out. A table whose log is named here is read as plain files.")
+                .define(
+                        FOLDER_FIELDS,
+                        ConfigDef.Type.BOOLEAN,
+                        null,
+                        ConfigDef.Importance.LOW,
+                        "Whether a folder such as day=2026-03-01 adds a field of text, unless the file has it. The default is true for Parquet; the other formats warn.")
                 .define(
                         METADATA_LOCATION,
                         ConfigDef.Type.STRING,

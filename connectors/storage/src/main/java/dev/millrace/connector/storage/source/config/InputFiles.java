@@ -170,7 +170,8 @@ public final class InputFiles {
         if (!folder.name().startsWith("_") || folder.name().contains("=") || isAskedFor.test(folder)) {
             return false;
         }
-        if (namesLeftOut.add(folder.name())) {
+        if (namesLeftOut.add(folder.name())
+                && entries.stream().noneMatch(other -> path(other).startsWith(folder))) {
             LOG.warn(
                     "The files in {} are left out, as its name begins with _; to read them, add it to {}",
                     folder,

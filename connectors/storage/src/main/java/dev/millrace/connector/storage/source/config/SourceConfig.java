@@ -7,6 +7,7 @@ import dev.millrace.connector.values.SettingException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -111,6 +112,11 @@ public final class SourceConfig {
 
     List<String> excludedFolders() {
         return settings.getList(FileSettings.WALK_EXCLUDE);
+    }
+
+    /** Returns whether folders add fields to the rows; empty leaves it to the format. */
+    public Optional<Boolean> hasFolderFields() {
+        return Optional.ofNullable(settings.getBoolean(FileSettings.FOLDER_FIELDS));
     }
 
     public boolean hasMetadataHeaders() {

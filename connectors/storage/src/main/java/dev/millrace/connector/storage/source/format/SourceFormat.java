@@ -23,6 +23,11 @@ public interface SourceFormat {
         return true;
     }
 
+    /** Returns whether a folder such as {@code day=2026-03-01} adds a field to the rows of its files. */
+    default boolean hasFolderFields() {
+        return config().hasFolderFields().orElse(false);
+    }
+
     /** Takes the {@linkplain RowCursor#formatState state} of each stored offset before any file is read, the latest first. */
     default void restore(Map<String, Object> formatState) {}
 

@@ -1,6 +1,7 @@
 package dev.millrace.connector.storage.source.offset;
 
 import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     beginning, and {@code file.changed} decides what happens when it differs. In a folder that files pass through, a file
  *     that begins differently is new.
  * <li>At the start only, same name in another folder, when the earlier file is gone from the input and the new one begins with
- *     every row that was read: the folder was copied.
+ *     every row that was read: the folder was copied. Another partition, such as {@code day=2} after {@code day=1}, is no copy.
  * </ol>
  * All other files are new, also a copy beside its original. Source offsets hold the names, inodes and fingerprints, see
  * {@link KnownFiles}.
@@ -39,7 +40,7 @@ public final class FileMatch {
     /** Comparisons that need the files' contents. */
     public interface Contents {
 
-        /** Returns whether the file begins like the known one and is at least as long as the part that was read. */
+        /** Returns whether the file has the rows of the known one: it begins alike, and is as long as the part that was read. */
         boolean continues(FileLook file, KnownFile known);
 
         /** Returns whether the file begins with all rows that were read of the known one. Reads that far. */
@@ -112,6 +113,7 @@ public final class FileMatch {
                 missing.stream()
                         .filter(one ->
                                 Objects.equals(one.path().name(), file.path().name()))
+                        .filter(one -> !FolderFields.differ(one.path(), file.path()))
                         // Folders may contain files of the same names, so more of the path is compared.
                         .sorted(Comparator.comparingInt(one -> -commonEnd(one.path(), file.path())))
                         .filter(one -> contents.repeats(file, one))

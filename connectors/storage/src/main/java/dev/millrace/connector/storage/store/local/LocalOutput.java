@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.connector.storage.store.PartitionStore;
 import dev.millrace.connector.storage.store.StoreException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -47,6 +48,12 @@ public record LocalOutput(Path output, FileOpener opener) implements OutputStore
     @Override
     public boolean exists(String name) {
         return Files.exists(output.resolve(name));
+    }
+
+    /** Java writes names in the charset of the locale, except on Windows. */
+    @Override
+    public boolean takesUnicodeNames() {
+        return "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding")) || File.separatorChar == '\\';
     }
 
     @Override

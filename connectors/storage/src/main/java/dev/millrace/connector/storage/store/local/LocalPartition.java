@@ -14,6 +14,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -119,7 +120,7 @@ final class LocalPartition implements PartitionStore {
     public void publish(Manifest manifest) throws IOException {
         Set<Path> folders = new LinkedHashSet<>();
         for (Manifest.Move move : manifest.moves()) {
-            Path temporary = output.resolve(move.temporary());
+            Path temporary = resolveStored(move.temporary());
             if (Files.exists(temporary)) {
                 Files.move(temporary, output.resolve(move.target()), StandardCopyOption.ATOMIC_MOVE);
                 folders.add(temporary.resolveSibling(""));
@@ -127,6 +128,18 @@ final class LocalPartition implements PartitionStore {
         }
         for (Path folder : folders) {
             Folders.flush(folder);
+        }
+    }
+
+    /** A task in another locale may have written the manifest. */
+    private Path resolveStored(String name) {
+        try {
+            return output.resolve(name);
+        } catch (InvalidPathException e) {
+            throw new ConnectException(
+                    output + " has folders whose names are not in the system's charset; set LC_ALL=C.UTF-8 in the"
+                            + " environment of the program",
+                    e);
         }
     }
 

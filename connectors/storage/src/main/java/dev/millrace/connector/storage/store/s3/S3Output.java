@@ -40,6 +40,11 @@ record S3Output(S3Location folder) implements OutputStore {
     }
 
     @Override
+    public boolean takesUnicodeNames() {
+        return true;
+    }
+
+    @Override
     public PartitionStore partition(String manifest, String connector, TopicPartition partition) {
         return new S3Partition(this, new ManifestObject(folder.resolve(manifest)), partition);
     }

@@ -25,6 +25,8 @@ class FileNameTemplateTest {
         "{{timestamp:unit=yyyy}}/{{timestamp:unit=MM-dd}}/{{partition}}-{{start_offset}}, 2024/03-01/3-42",
         "{{timestamp:unit=YYYY}}-{{partition}}-{{start_offset}}, 2024-3-42",
         "{{field:name=address.city}}/{{partition}}-{{start_offset}}, K%C3%B6ln/3-42",
+        "a/city={{field:name=address.city}}/{{partition}}-{{start_offset}}, a/city=Köln/3-42",
+        "city={{field:name=missing}}/{{partition}}-{{start_offset}}, city=__HIVE_DEFAULT_PARTITION__/3-42",
         "{{field:name=missing}}/{{partition}}-{{start_offset}}, null/3-42"
     })
     void replaces_variables(String template, String name) throws RecordException {
@@ -90,7 +92,7 @@ class FileNameTemplateTest {
     }
 
     private static FileNameTemplate template(String text) {
-        return new FileNameTemplate(text, ZoneOffset.UTC, new PartitionFolders(List.of(), ValueText.COMPACT, null));
+        return new FileNameTemplate(text, ZoneOffset.UTC, new PartitionFolders(List.of(), new FolderValues(ValueText.COMPACT, true, List.of(), false), null));
     }
 
     private static SinkRecord record(Object value) {
