@@ -2,8 +2,8 @@ package dev.millrace.broker.partition;
 
 import dev.millrace.broker.log.disk.DiskFullException;
 import dev.millrace.broker.log.disk.LogCorruptException;
+import dev.millrace.broker.log.disk.TooManyOpenFiles;
 import java.io.IOException;
-import java.util.Locale;
 
 /** Classifies a storage error by the part that must be taken out of service. */
 enum StorageFault {
@@ -26,7 +26,7 @@ enum StorageFault {
             if (!(cause instanceof IOException)
                     || cause instanceof LogCorruptException
                     || isClosedChannel(cause)
-                    || isTooManyOpenFiles(cause)) {
+                    || TooManyOpenFiles.isReportedBy(cause)) {
                 return LOG;
             }
         }
@@ -39,13 +39,5 @@ enum StorageFault {
      */
     private static boolean isClosedChannel(Throwable cause) {
         return cause.getClass().getName().startsWith("java.nio.channels.Closed");
-    }
-
-    /**
-     * The process has reached its limit on open files, which is not the disk's fault. Java has no type for EMFILE and
-     * ENFILE.
-     */
-    private static boolean isTooManyOpenFiles(Throwable cause) {
-        return String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).contains("too many open files");
     }
 }

@@ -6,7 +6,6 @@ import dev.millrace.broker.log.batch.AppendOrigin;
 import dev.millrace.broker.log.batch.BatchBuilder;
 import dev.millrace.broker.log.config.LogConfig;
 import dev.millrace.broker.log.file.FileDisk;
-import dev.millrace.broker.log.file.FileSlice;
 import dev.millrace.broker.log.segment.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -85,9 +84,6 @@ class PartitionLogFileDiskTest {
         Path target = directory.resolve("sent");
         try (LogSlice slice = log.read(0, 1000, 2, true);
                 FileChannel channel = FileChannel.open(target, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            FileSlice file = FileSlice.of(slice).orElseThrow();
-
-            assertThat(file.channel().size()).isEqualTo(slice.sizeInBytes());
             assertThat(slice.transferTo(channel, 0)).isEqualTo(slice.sizeInBytes());
         }
         assertThat(target).hasSize(log.sizeInBytes());

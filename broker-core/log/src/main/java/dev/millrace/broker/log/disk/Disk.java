@@ -9,7 +9,8 @@ import java.util.List;
  *
  * <p>Written data is durable only after {@link DiskFile#force}. Creating, renaming or deleting a file is durable only
  * after {@link #syncDirectory} of its directory. A file that is deleted or replaced while it is open stays readable
- * through its handle, as in POSIX.
+ * through its handle, as in POSIX; if hundreds are in that state, reads of the oldest may fail. A path must not be opened
+ * while it is being deleted.
  */
 public interface Disk {
 

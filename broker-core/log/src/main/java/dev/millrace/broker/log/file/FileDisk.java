@@ -10,21 +10,29 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A directory of log.dirs. Threads must not be interrupted while they use its files: Java then closes the channel for
- * all threads.
+ * A directory of log.dirs. Any number of its files may be open: they share the descriptors that {@link DescriptorLimit}
+ * allows. Only this object may rename or delete an open file. Threads must not be interrupted while they use its
+ * files: Java then closes the channel for all threads.
  */
 public final class FileDisk implements Disk {
     private final Path root;
+    private final DescriptorCache descriptors;
+    private final FileTable files;
 
     public FileDisk(Path root) {
+        this(root, DescriptorCache.OF_PROCESS);
+    }
+
+    FileDisk(Path root, DescriptorCache descriptors) {
         this.root = root.toAbsolutePath().normalize();
+        this.descriptors = descriptors;
+        this.files = new FileTable(this.root, descriptors);
     }
 
     public Path root() {
@@ -33,17 +41,10 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile open(String path, boolean create) throws IOException {
-        Path file = root.resolve(path);
-        if (!create) {
-            return new ChannelFile(file, FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
-        }
         try {
-            return new ChannelFile(
-                    file,
-                    FileChannel.open(
-                            file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE));
+            return files.open(path, create);
         } catch (IOException e) {
-            throw ChannelFile.orFull(file, e);
+            throw ChannelFile.orFull(root.resolve(path), e);
         }
     }
 
@@ -59,7 +60,7 @@ public final class FileDisk implements Disk {
             return List.of();
         }
         List<Entry> entries = new ArrayList<>();
-        try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+        try (DirectoryStream<Path> children = descriptors.withRoom(() -> Files.newDirectoryStream(path))) {
             for (Path child : children) {
                 BasicFileAttributes attributes = Files.readAttributes(child, BasicFileAttributes.class);
                 entries.add(new Entry(child.getFileName().toString(), attributes.size(), attributes.isDirectory()));
@@ -81,17 +82,18 @@ public final class FileDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(root.resolve(from), root.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        files.rename(from, to);
     }
 
     @Override
     public void delete(String path) throws IOException {
-        Files.deleteIfExists(root.resolve(path));
+        files.delete(path);
     }
 
     @Override
     public void syncDirectory(String directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(root.resolve(directory), StandardOpenOption.READ)) {
+        try (FileChannel channel =
+                descriptors.withRoom(() -> FileChannel.open(root.resolve(directory), StandardOpenOption.READ))) {
             channel.force(true);
         }
     }
