@@ -97,6 +97,25 @@ class PartitionLogRecoveryTest {
     }
 
     @Test
+    void finds_the_largest_timestamp_if_the_time_index_on_disk_lags_behind_the_offset_index() throws IOException {
+        PartitionLog log = open(disk);
+        String large = "x".repeat(5_000);
+        for (int i = 1; i <= 40; i++) {
+            append(log, Batches.of(NOW + i, large));
+        }
+        for (int i = 0; i < 80; i++) {
+            append(log, Batches.of(NOW, large));
+        }
+        log.flush();
+        log.advanceLogStart(1); // writes the recovery point
+        disk.killProcess();
+
+        assertThat(open(disk).offsetForTimestamp(NOW + 40))
+                .map(TimestampOffset::offset)
+                .hasValue(44L);
+    }
+
+    @Test
     void restores_the_producer_states() throws IOException {
         PartitionLog log = open(disk);
 

@@ -163,12 +163,15 @@ public final class SegmentRecovery {
         IndexFile times = IndexFile.open(IndexFile.Kind.TIME, location);
         if (offsets != null && times != null) {
             IndexFile.Cursor offset = offsets.cursor();
-            int entry = offset.floor(relativeRecoveryPoint - 1, IndexFile.By.KEY);
+            // The two files are written at different times. Behind the last time entry, the largest timestamp is unknown.
+            IndexFile.Cursor time = times.cursor();
+            int lastTime = time.floor(Integer.MAX_VALUE, IndexFile.By.VALUE);
+            long timesEnd = lastTime < 0 ? -1 : time.value(lastTime);
+            int entry = offset.floor(Math.min(relativeRecoveryPoint - 1, timesEnd), IndexFile.By.KEY);
             if (entry >= 0 && matches(log, offset.key(entry), offset.value(entry), fileSize)) {
                 long lastKnown = offset.key(entry);
                 int position = offset.value(entry);
                 offsets.truncate(entry + 1);
-                IndexFile.Cursor time = times.cursor();
                 int timeEntry = time.floor(lastKnown, IndexFile.By.VALUE);
                 MaxTimestamp max = timeEntry < 0
                         ? MaxTimestamp.NONE
