@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 final class PendingAcks {
 
     private final Loop loop;
-    private final Deque<PendingAck> waiting = new ArrayDeque<>();
+    private final Deque<PendingAck> waiting = new ArrayDeque<>(0);
 
     private record PendingAck(AppendResult result, ResponseCallback<AppendResult> callback, Loop.Timer timeout) {}
 

@@ -1,7 +1,7 @@
 package dev.millrace.broker.thread;
 
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -12,13 +12,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs blocking disk work: fsync, recovery, deletes and cold reads. Starts threads on demand and ends them when idle.
  * Tasks must not touch state that a loop owns; they pass their results to the loop. Any thread.
+ *
+ * <p>The number of partitions bounds the queue: it has at most one task for each partition and kind of work.
  */
 public final class DiskPool implements Executor, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskPool.class);
-
-    /** Bounds the queue. There should be at most one task for each partition and kind of work. */
-    private static final int WAITING_TASKS_MAX = 65_536;
 
     private static final int IDLE_SECONDS_MAX = 30;
     private static final int CLOSE_SECONDS_MAX = 30;
@@ -34,7 +33,7 @@ public final class DiskPool implements Executor, AutoCloseable {
                 threadsMax,
                 IDLE_SECONDS_MAX,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING_TASKS_MAX),
+                new LinkedBlockingQueue<>(),
                 task -> {
                     Thread thread = new Thread(task, "millrace-disk-" + made.getAndIncrement());
                     thread.setDaemon(true);
@@ -54,7 +53,7 @@ public final class DiskPool implements Executor, AutoCloseable {
         }
     }
 
-    /** @throws RejectedExecutionException if the queue is full or the pool is closed */
+    /** @throws RejectedExecutionException if the pool is closed */
     @Override
     public void execute(Runnable task) {
         threads.execute(() -> run(task));

@@ -34,8 +34,8 @@ public final class CleanedSegment {
         this.location = location;
         this.indexIntervalBytes = indexIntervalBytes;
         this.log = log;
-        this.offsets = IndexFile.empty(IndexFile.Kind.OFFSET, location.disk(), path(LogFileNames.OFFSET_INDEX));
-        this.times = IndexFile.empty(IndexFile.Kind.TIME, location.disk(), path(LogFileNames.TIME_INDEX));
+        this.offsets = IndexFile.empty(IndexFile.Kind.OFFSET, location, LogFileNames.CLEANED);
+        this.times = IndexFile.empty(IndexFile.Kind.TIME, location, LogFileNames.CLEANED);
         this.indexing = new IndexRebuild(offsets, times, location.baseOffset(), indexIntervalBytes, MaxTimestamp.NONE);
         this.buffer = ByteBuffer.allocate(bufferBytes);
     }
@@ -49,10 +49,6 @@ public final class CleanedSegment {
         created.offsets.store();
         created.times.store();
         return created;
-    }
-
-    private String path(String suffix) {
-        return location.path(suffix + LogFileNames.CLEANED);
     }
 
     public long baseOffset() {

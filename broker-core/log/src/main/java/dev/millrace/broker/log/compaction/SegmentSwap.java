@@ -87,12 +87,15 @@ public final class SegmentSwap {
     /**
      * Handles swaps that a crash has interrupted, before the log is opened: finishes committed ones and deletes the
      * others.
+     *
+     * @return the entries of the directory afterwards
      */
-    public static void finishInterrupted(Disk disk, String directory) throws IOException {
+    public static List<Disk.Entry> finishInterrupted(Disk disk, String directory) throws IOException {
+        List<Disk.Entry> entries = disk.list(directory);
         Set<String> leftovers = new HashSet<>();
         TreeSet<Long> swaps = new TreeSet<>();
         List<Long> segments = new ArrayList<>();
-        for (Disk.Entry entry : disk.list(directory)) {
+        for (Disk.Entry entry : entries) {
             String name = entry.name();
             OptionalLong swap = LogFileNames.offsetIn(name, LogFileNames.LOG + LogFileNames.SWAP);
             OptionalLong segment = LogFileNames.offsetIn(name, LogFileNames.LOG);
@@ -115,6 +118,7 @@ public final class SegmentSwap {
         for (long base : swaps) {
             finish(new SegmentLocation(disk, directory, base), segments);
         }
+        return leftovers.isEmpty() && swaps.isEmpty() ? entries : disk.list(directory);
     }
 
     private static boolean isCompanion(String name, long base) {

@@ -13,8 +13,8 @@ public final class DelayedFileDeletion {
     private record Due(String path, long deleteAtMs) {}
 
     private final Disk disk;
-    private final Deque<String> fresh = new ArrayDeque<>();
-    private final Deque<Due> due = new ArrayDeque<>();
+    private final Deque<String> fresh = new ArrayDeque<>(0);
+    private final Deque<Due> due = new ArrayDeque<>(0);
     private boolean closed;
 
     public DelayedFileDeletion(Disk disk) {

@@ -33,18 +33,22 @@ public final class LeaderEpochs {
     private record Entry(int epoch, long startOffset) {}
 
     private final Disk disk;
-    private final String path;
+    private final String directory;
     private volatile Entry[] entries = NONE;
     private volatile Entry @Nullable [] stored;
 
     public LeaderEpochs(Disk disk, String directory) {
         this.disk = disk;
-        this.path = directory + '/' + LogFileNames.LEADER_EPOCHS;
+        this.directory = directory;
+    }
+
+    private String path() {
+        return directory + '/' + LogFileNames.LEADER_EPOCHS;
     }
 
     /** Loads the file. Returns false if it is missing or corrupt; the epochs must then be rebuilt from the batches. */
     public boolean load() throws IOException {
-        ByteBuffer content = AtomicFile.read(disk, path);
+        ByteBuffer content = AtomicFile.read(disk, path());
         if (content == null) {
             return false;
         }
@@ -54,7 +58,7 @@ public final class LeaderEpochs {
             stored = entries;
             return true;
         } catch (IllegalArgumentException e) {
-            LOG.warn("file={} action=rebuild reason={}", disk.describe(path), e.getMessage());
+            LOG.warn("file={} action=rebuild reason={}", disk.describe(path()), e.getMessage());
             return false;
         }
     }
@@ -95,9 +99,9 @@ public final class LeaderEpochs {
         }
         ByteBuffer content = StandardCharsets.UTF_8.encode(text(now));
         if (forced) {
-            AtomicFile.write(disk, path, content);
+            AtomicFile.write(disk, path(), content);
         } else {
-            AtomicFile.writeUnforced(disk, path, content);
+            AtomicFile.writeUnforced(disk, path(), content);
         }
         stored = now;
     }
@@ -128,7 +132,7 @@ public final class LeaderEpochs {
             if (!check.matches(entry.epoch, entry.startOffset)) {
                 LOG.warn(
                         "file={} epoch={} action=rebuild reason=does not match the log",
-                        disk.describe(path),
+                        disk.describe(path()),
                         entry.epoch);
                 return false;
             }

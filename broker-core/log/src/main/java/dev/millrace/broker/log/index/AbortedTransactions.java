@@ -24,12 +24,12 @@ public final class AbortedTransactions {
      */
     public record Entry(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {}
 
-    private final TransactionIndexFile file;
+    private final SegmentLocation location;
     private int stored;
     private volatile Entry @Nullable [] entries;
 
     private AbortedTransactions(SegmentLocation location, Entry @Nullable [] entries) {
-        this.file = new TransactionIndexFile(location);
+        this.location = location;
         this.entries = entries;
     }
 
@@ -78,18 +78,18 @@ public final class AbortedTransactions {
     /** Writes new entries to the file. Creates no file for an empty list. */
     public synchronized void store() throws IOException {
         Entry[] known = entries;
-        boolean leftover = stored == 0 && file.exists();
+        boolean leftover = stored == 0 && file().exists();
         if (known == null || (known.length == stored && !leftover)) {
             return;
         }
-        file.write(known, stored);
+        file().write(known, stored);
         stored = known.length;
     }
 
     /** Forces the stored entries to disk. */
     public synchronized void force() throws IOException {
         if (stored > 0) {
-            file.force();
+            file().force();
         }
     }
 
@@ -120,14 +120,19 @@ public final class AbortedTransactions {
         if (known != null) {
             return known;
         }
-        known = file.read();
+        known = file().read();
         if (known == null) {
             // The file was valid when the log was opened.
-            throw new LogCorruptException(file.description() + " is damaged: restart the broker to rebuild it, or"
+            throw new LogCorruptException(file().description() + " is damaged: restart the broker to rebuild it, or"
                     + " restore the file from a copy or a replica");
         }
         stored = known.length;
         entries = known;
         return known;
+    }
+
+    /** Not kept, because its paths would take heap for each segment. */
+    private TransactionIndexFile file() {
+        return new TransactionIndexFile(location);
     }
 }

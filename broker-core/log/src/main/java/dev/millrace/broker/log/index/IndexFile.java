@@ -2,7 +2,6 @@ package dev.millrace.broker.log.index;
 
 import dev.millrace.broker.log.directory.LogFileNames;
 import dev.millrace.broker.log.directory.SegmentLocation;
-import dev.millrace.broker.log.disk.Disk;
 import dev.millrace.broker.log.disk.DiskFile;
 import dev.millrace.broker.log.disk.LogCorruptException;
 import java.io.IOException;
@@ -22,11 +21,10 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread writes; any thread reads.
  */
 public final class IndexFile {
-    private static final int TAIL_ENTRIES_FIRST = 16;
-    private static final int TAIL_ENTRIES_MAX = 512;
+    private static final int TAIL_ENTRIES_FIRST = 4;
 
-    /** One page: its entries fit the tail, and it needs no force, since damage shows when it is opened. */
-    private static final int RESIDENT_BYTES_MAX = 4096;
+    /** Each partition may hold this many entries for as long as it is idle. */
+    private static final int TAIL_ENTRIES_MAX = 32;
 
     /** Below this number, a search reads all remaining entries at once, which costs no more than reading one. */
     private static final int BLOCK_ENTRIES = 64;
@@ -90,11 +88,17 @@ public final class IndexFile {
     }
 
     /** The arrays hold the entries from {@code stored} on. They only grow, so readers may keep an old view. */
-    private record View(int stored, long[] keys, int[] values) {}
+    private record View(int stored, long[] keys, int[] values) {
+        private static final View EMPTY = new View(0, new long[0], new int[0]);
+
+        static View withoutTail(int stored) {
+            return stored == 0 ? EMPTY : new View(stored, EMPTY.keys, EMPTY.values);
+        }
+    }
 
     private final Kind kind;
-    private final Disk disk;
-    private final String path;
+    private final SegmentLocation location;
+    private final String stage;
     private volatile @Nullable DiskFile file;
     private volatile View view;
     private volatile int count;
@@ -102,22 +106,26 @@ public final class IndexFile {
     /** The entries in the file while it is not open. Writer only. */
     private int entriesInClosedFile;
 
-    private IndexFile(Kind kind, Disk disk, String path, @Nullable DiskFile file, int stored) {
+    private IndexFile(Kind kind, SegmentLocation location, String stage, @Nullable DiskFile file, int stored) {
         this.kind = kind;
-        this.disk = disk;
-        this.path = path;
+        this.location = location;
+        this.stage = stage;
         this.file = file;
-        this.view = new View(stored, new long[0], new int[0]);
+        this.view = View.withoutTail(stored);
         this.count = stored;
     }
 
-    /** Creates an empty index. Its file is created with the first entry that is stored. */
-    public static IndexFile empty(Kind kind, Disk disk, String path) {
-        return new IndexFile(kind, disk, path, null, 0);
+    /**
+     * Creates an empty index. Its file is created with the first entry that is stored.
+     *
+     * @param stage a suffix for the file's name during a cleaning
+     */
+    public static IndexFile empty(Kind kind, SegmentLocation location, String stage) {
+        return new IndexFile(kind, location, stage, null, 0);
     }
 
     static IndexFile empty(Kind kind, SegmentLocation location) {
-        return empty(kind, location.disk(), location.path(kind.suffix));
+        return empty(kind, location, "");
     }
 
     /** Opens an index file. Returns null if it is missing or ends in the middle of an entry. */
@@ -134,8 +142,8 @@ public final class IndexFile {
             file.close();
             return null;
         }
-        var index = new IndexFile(kind, location.disk(), path, file, (int) (size / kind.entryBytes));
-        if (size > RESIDENT_BYTES_MAX) {
+        var index = new IndexFile(kind, location, "", file, (int) (size / kind.entryBytes));
+        if (index.count > TAIL_ENTRIES_MAX) {
             return index;
         }
         try (file) {
@@ -148,7 +156,7 @@ public final class IndexFile {
         if (count > 0) {
             stored.loadBlock(0, count - 1);
         }
-        IndexFile copy = empty(kind, disk, path);
+        IndexFile copy = empty(kind, location, stage);
         for (int i = 0; i < count; i++) {
             copy.add(stored.key(i), stored.value(i));
         }
@@ -189,7 +197,7 @@ public final class IndexFile {
         int inTail = count - current.stored;
         DiskFile open = file;
         if (open == null) {
-            open = disk.open(path, true);
+            open = openOrCreate();
             open.truncate((long) entriesInClosedFile * kind.entryBytes);
             file = open;
         }
@@ -201,13 +209,17 @@ public final class IndexFile {
             kind.put(bytes, current.keys[i], current.values[i]);
         }
         open.write(bytes.flip(), (long) current.stored * kind.entryBytes);
-        view = new View(current.stored + inTail, new long[0], new int[0]);
+        view = View.withoutTail(current.stored + inTail);
+    }
+
+    private DiskFile openOrCreate() throws IOException {
+        return location.disk().open(location.path(kind.suffix + stage), true);
     }
 
     /** Removes the entries from {@code keep} on. Only before the index has readers. */
     public void truncate(int keep) throws IOException {
         if (file == null && keep <= entriesInClosedFile) {
-            try (DiskFile closed = disk.open(path, true)) {
+            try (DiskFile closed = openOrCreate()) {
                 closed.truncate((long) keep * kind.entryBytes);
             }
             entriesInClosedFile = keep;
@@ -217,7 +229,7 @@ public final class IndexFile {
         store();
         DiskFile open = Objects.requireNonNull(file);
         open.truncate((long) keep * kind.entryBytes);
-        view = new View(keep, new long[0], new int[0]);
+        view = View.withoutTail(keep);
         count = keep;
     }
 

@@ -27,7 +27,7 @@ public final class ProducerStates {
     static final long ALL_STABLE = Long.MAX_VALUE;
 
     private final String log;
-    private final Map<Long, ProducerState> producers = new HashMap<>();
+    private final Map<Long, ProducerState> producers = new HashMap<>(2);
 
     /** The producers of open transactions, by first offset. */
     private final TreeMap<Long, Long> open = new TreeMap<>();

@@ -8,10 +8,12 @@ import dev.millrace.broker.log.index.TransactionIndexFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,22 +22,23 @@ import org.slf4j.LoggerFactory;
  * The files found in a log's directory when it is opened. Reading the directory deletes files that a crash left
  * incomplete.
  *
+ * @param names all files, so that opening a log need not ask the disk for those that are missing
  * @param sizes the segment sizes by base offset
  * @param snapshots the offsets of the producer snapshots
  * @param truncating whether a truncation was interrupted
  * @param transactionsUnknownFrom the first segment whose transaction index must be rebuilt, with all later ones
  */
 record LogDirectoryListing(
-        NavigableMap<Long, Long> sizes, List<Long> snapshots, boolean truncating, long transactionsUnknownFrom) {
+        Set<String> names, NavigableMap<Long, Long> sizes, List<Long> snapshots, boolean truncating, long transactionsUnknownFrom) {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectoryListing.class);
 
-    static LogDirectoryListing of(Disk disk, String directory) throws IOException {
+    static LogDirectoryListing of(Disk disk, String directory, List<Disk.Entry> entries) throws IOException {
         NavigableMap<Long, Long> sizes = new TreeMap<>();
         List<Long> snapshots = new ArrayList<>();
         Map<Long, List<String>> companions = new HashMap<>();
         boolean truncating = false;
         long transactionsUnknownFrom = Long.MAX_VALUE;
-        for (Disk.Entry entry : disk.list(directory)) {
+        for (Disk.Entry entry : entries) {
             String name = entry.name();
             String path = directory + '/' + name;
             OptionalLong segment = LogFileNames.offsetIn(name, LogFileNames.LOG);
@@ -67,7 +70,9 @@ record LogDirectoryListing(
                 disk.delete(path);
             }
         }
-        return new LogDirectoryListing(sizes, snapshots, truncating, transactionsUnknownFrom);
+        Set<String> names = new HashSet<>();
+        entries.forEach(entry -> names.add(entry.name()));
+        return new LogDirectoryListing(names, sizes, snapshots, truncating, transactionsUnknownFrom);
     }
 
     private static long sizeOf(Disk.Entry entry, String description) throws LogCorruptException {

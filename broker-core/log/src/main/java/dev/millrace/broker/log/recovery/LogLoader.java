@@ -41,6 +41,9 @@ public final class LogLoader {
     private SegmentGaps segmentGaps = new SegmentGaps(0);
     private boolean clean;
 
+    /** Closed if loading fails, because it is tried again and again. */
+    private final List<Segment> found = new ArrayList<>();
+
     public LogLoader(Disk disk, String directory, LogConfig config, CorruptionPolicy policy) {
         this.policy = policy;
         this.disk = disk;
@@ -89,13 +92,25 @@ public final class LogLoader {
     }
 
     public Segments open() throws IOException {
-        disk.createDirectory(directory);
-        SegmentSwap.finishInterrupted(disk, directory);
-        LogDirectoryListing listing = LogDirectoryListing.of(disk, directory);
+        try {
+            return load();
+        } catch (IOException | RuntimeException e) {
+            found.forEach(Segment::close);
+            throw e;
+        }
+    }
+
+    private Segments load() throws IOException {
+        List<Disk.Entry> entries = SegmentSwap.finishInterrupted(disk, directory);
+        if (entries.isEmpty()) {
+            disk.createDirectory(directory);
+        }
+        LogDirectoryListing listing = LogDirectoryListing.of(disk, directory, entries);
         listing.snapshots().forEach(snapshots::add);
         NavigableMap<Long, Long> sizes = listing.sizes();
         Checkpoint written = Checkpoint.read(disk, directory);
-        CleanShutdown mark = CleanShutdown.read(disk, directory);
+        boolean marked = listing.names().contains(LogFileNames.CLEAN_SHUTDOWN);
+        CleanShutdown mark = marked ? CleanShutdown.read(disk, directory) : null;
         if (written != null) {
             checkpoint = written;
         } else if (!sizes.isEmpty()) {
@@ -107,13 +122,15 @@ public final class LogLoader {
         if (written == null && (sizes.isEmpty() || Checkpoint.exists(disk, directory))) {
             checkpoint.create(disk, directory);
         }
-        boolean epochsKnown = epochs.load();
+        boolean epochsKnown = listing.names().contains(LogFileNames.LEADER_EPOCHS) && epochs.load();
         Segments segments;
         if (mark != null && listing.matches(mark)) {
             clean = true;
             segments = openClean(mark, listing);
         } else {
-            CleanShutdown.remove(disk, directory); // a power failure may have restored it
+            if (marked) {
+                CleanShutdown.remove(disk, directory); // a power failure may have restored it
+            }
             long known = Math.max(recoveryPoint, mark == null ? 0 : mark.logEndOffset());
             segments = recover(listing);
             if (logEndOffset < known) {
@@ -138,14 +155,13 @@ public final class LogLoader {
     private Segments openClean(CleanShutdown mark, LogDirectoryListing listing) throws IOException {
         logEndOffset = mark.logEndOffset();
         recoveryPoint = logEndOffset;
-        List<Segment> segments = new ArrayList<>();
         listing.sizes()
                 .forEach((base, size) ->
-                        segments.add(Segment.existing(location(base), size.intValue(), config.indexIntervalBytes())));
+                        found.add(Segment.existing(location(base), size.intValue(), config.indexIntervalBytes())));
         if (!listing.sizes().containsKey(mark.activeBaseOffset())) {
-            segments.add(Segment.empty(location(mark.activeBaseOffset()), config.indexIntervalBytes()));
+            found.add(Segment.empty(location(mark.activeBaseOffset()), config.indexIntervalBytes()));
         }
-        Segments opened = Segments.of(segments);
+        Segments opened = Segments.of(found);
         StateReplay replay = replayOf(opened);
         replay.replayProducers(logEndOffset, recoveryPoint, listing.transactionsUnknownFrom());
         if (epochs.checksum() != mark.epochsChecksum()) {
@@ -157,6 +173,9 @@ public final class LogLoader {
     private Segments recover(LogDirectoryListing listing) throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory, config, policy, listing, recoveryPoint, segmentGaps);
         Segments recovered = recovery.recover(logStartOffset);
+        for (int i = 0; i < recovered.size(); i++) {
+            found.add(recovered.get(i));
+        }
         logEndOffset = recovery.logEndOffset();
         recoveryPoint = Math.min(recoveryPoint, logEndOffset);
         boolean obsolete = snapshots.deleteAfter(Math.min(recovery.from(), logEndOffset));

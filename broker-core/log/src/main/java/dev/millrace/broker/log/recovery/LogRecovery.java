@@ -82,6 +82,15 @@ final class LogRecovery {
     }
 
     Segments recover(long logStartOffset) throws IOException {
+        try {
+            return recoverAll(logStartOffset);
+        } catch (IOException | RuntimeException e) {
+            segments.forEach(Segment::close);
+            throw e;
+        }
+    }
+
+    private Segments recoverAll(long logStartOffset) throws IOException {
         for (Map.Entry<Long, Long> entry : listing.sizes().entrySet()) {
             Segment found = Segment.existing(
                     location(entry.getKey()), entry.getValue().intValue(), config.indexIntervalBytes());
