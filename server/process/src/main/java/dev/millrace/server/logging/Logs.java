@@ -17,7 +17,7 @@ import java.util.logging.Logger;
 
 /**
  * Configures logging: one line per record, to standard error or a file, INFO for this program and WARNING for libraries. A
- * file in {@code -Djava.util.logging.config.file} overrides all of it.
+ * file in {@code -Djava.util.logging.config.file} overrides all of it but the {@link RepeatLimit}.
  */
 public final class Logs {
 
@@ -62,7 +62,7 @@ public final class Logs {
 
     /** Logs to standard error. */
     public static void toStandardError() {
-        hideSecretsElsewhere();
+        guardOtherOutput();
         if (isConfiguredElsewhere()) {
             return;
         }
@@ -78,7 +78,7 @@ public final class Logs {
      * @throws UserError when it can't be written
      */
     public static void to(Path file) {
-        hideSecretsElsewhere();
+        guardOtherOutput();
         if (isConfiguredElsewhere()) {
             return;
         }
@@ -104,10 +104,15 @@ public final class Logs {
     }
 
     /** Covers the output that bypasses {@link PlainFormatter}: the user's handlers, and the last words of plugins' threads. */
-    private static void hideSecretsElsewhere() {
+    private static void guardOtherOutput() {
         if (isConfiguredElsewhere()) {
-            for (Handler handler : Logger.getLogger("").getHandlers()) {
-                SecretHidingFormatter.wrap(handler);
+            Logger root = Logger.getLogger("");
+            for (Handler handler : root.getHandlers()) {
+                if (!(handler instanceof WarningCapture || handler instanceof RepeatLimit)) {
+                    SecretHidingFormatter.wrap(handler);
+                    root.addHandler(new RepeatLimit(handler));
+                    root.removeHandler(handler);
+                }
             }
         }
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
@@ -140,6 +145,6 @@ public final class Logs {
         }
         handler.setLevel(Level.ALL);
         handler.setFilter(new RoutineLines());
-        root.addHandler(handler);
+        root.addHandler(new RepeatLimit(handler));
     }
 }

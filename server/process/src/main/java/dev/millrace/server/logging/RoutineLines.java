@@ -9,7 +9,7 @@ import java.util.logging.LogRecord;
 final class RoutineLines implements Filter {
 
     private static final List<String> ROUTINE =
-            List.of("Performing controller activation", "Renouncing the leadership");
+            List.of("Performing controller activation", "Renouncing the leadership", "with feature millrace.");
 
     @Override
     public boolean isLoggable(LogRecord record) {
