@@ -144,7 +144,7 @@ public final class Broker implements AutoCloseable {
      */
     public static Broker start(BrokerConfig config) {
         BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config)
-                ? BrokerConfig.parseForCluster(config.configured())
+                ? config.inCluster()
                 : config;
         effective.requireProtection();
         effective.notices().forEach(LOG::warn);
@@ -226,7 +226,8 @@ public final class Broker implements AutoCloseable {
                         directories.ids(config.logDirs()),
                         config.rack(),
                         entry.settings.broker() ? advertised : List.of(),
-                        controllerEndpoints));
+                        controllerEndpoints,
+                        config.controllerSettings().partitionLimit().heapBytes()));
         metrics.add(node);
         register(node::closeController);
         onClose(node.raft::stop);

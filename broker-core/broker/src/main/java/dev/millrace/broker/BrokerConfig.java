@@ -7,10 +7,12 @@ import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.transaction.TransactionConfig;
 import dev.millrace.broker.log.config.CleaningLimits;
+import dev.millrace.broker.log.file.DescriptorLimit;
 import dev.millrace.broker.metadata.command.CreateTopics;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.metadata.config.CordonedLogDirs;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
+import dev.millrace.broker.metadata.controller.PartitionLimit;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.network.NetworkConfig;
 import dev.millrace.broker.network.NetworkServer;
@@ -95,7 +97,7 @@ public final class BrokerConfig {
         return DEFAULTS;
     }
 
-    private BrokerConfig(Settings settings, boolean inCluster) {
+    private BrokerConfig(Settings settings, boolean inCluster, Set<String> ownTopics) {
         this.settings = settings;
         this.nodeId = nodeId(settings);
         ClusterSettings cluster = inCluster ? ClusterSettings.of(settings, nodeId) : null;
@@ -111,10 +113,11 @@ public final class BrokerConfig {
                     + cluster.interBrokerListener() + ": name the listener for other brokers");
         }
         this.security = new NodeSecurity(settings, cluster, listeners, controllerListeners);
-        this.network = network(settings, listeners, security, settings.intOf("num.network.threads"));
+        this.network = network(settings, listeners, security, settings.intOf("num.network.threads"), DescriptorLimit.OF_PROCESS.connections());
         this.metadataLogDir = metadataLogDir(settings, logDirs);
         CordonedLogDirs cordoned = cordonedLogDirs(settings, logDirs);
-        this.controllerSettings = controller(settings, cordoned);
+        this.controllerSettings = controller(settings, cordoned)
+                .with(new PartitionLimit(Runtime.getRuntime().maxMemory(), ownTopics));
         this.partitionSettings = partitions(settings, nodeId, cordoned);
         this.internalTopics =
                 InternalTopicSpecifications.of(settings, cluster == null ? 1 : cluster.internalReplicas());
@@ -145,14 +148,28 @@ public final class BrokerConfig {
         Settings parsed = new Settings(settings, DEFAULTS);
         return ClusterSettings.describeCluster(parsed, nodeId(parsed))
                 ? parseForCluster(settings)
-                : new BrokerConfig(parsed, false);
+                : new BrokerConfig(parsed, false, Set.of());
     }
 
     /** Parses the settings of a node in a cluster, even if they list only this node. */
     static BrokerConfig parseForCluster(Map<String, String> settings) {
+        return parseForCluster(settings, Set.of());
+    }
+
+    private static BrokerConfig parseForCluster(Map<String, String> settings, Set<String> ownTopics) {
         Map<String, String> defaults = new HashMap<>(DEFAULTS);
         defaults.putAll(ClusterSettings.DEFAULTS);
-        return new BrokerConfig(new Settings(settings, defaults), true);
+        return new BrokerConfig(new Settings(settings, defaults), true, ownTopics);
+    }
+
+    /** Returns these settings for a node in a cluster. */
+    BrokerConfig inCluster() {
+        return parseForCluster(configured(), controllerSettings.partitionLimit().ownTopics());
+    }
+
+    /** Names the topics that other parts of the process need to start. They are created even on a full node. */
+    public BrokerConfig withOwnTopics(Set<String> names) {
+        return new BrokerConfig(settings, cluster != null, Set.copyOf(names));
     }
 
     /** Returns whether the settings make this node part of a cluster. */
@@ -179,7 +196,7 @@ public final class BrokerConfig {
 
     /** Returns the settings of the controller's own server, which keeps busy clients from delaying elections and heartbeats. */
     NetworkConfig controllerNetwork() {
-        return network(settings, Objects.requireNonNull(controllerListeners), security, 1);
+        return network(settings, Objects.requireNonNull(controllerListeners), security, 1, DescriptorLimit.OF_PROCESS.sideConnections());
     }
 
     /** Returns warnings for the operator, one line each, such as Kafka settings that have no effect here. */
@@ -322,7 +339,7 @@ public final class BrokerConfig {
     /** Applies the dynamic connection limits of the image to the server. */
     void limitConnections(ClusterImage image, NetworkServer server) {
         BrokerConfigLayers layers = BrokerConfigLayers.of(image, nodeId, Map.of());
-        server.limitConnections(ConnectionSettings.of(settings, listeners, layers));
+        server.limitConnections(ConnectionSettings.of(settings, listeners, layers).atMost(DescriptorLimit.OF_PROCESS.connections()));
     }
 
     /** Returns the number of threads in the disk pool, including dynamic settings. */
@@ -458,7 +475,7 @@ public final class BrokerConfig {
                         settings.intOf("log.cleaner.io.buffer.size") / sharing / CLEANER_BUFFERS));
     }
 
-    private static NetworkConfig network(Settings settings, Listeners listeners, NodeSecurity security, int threads) {
+    private static NetworkConfig network(Settings settings, Listeners listeners, NodeSecurity security, int threads, int connectionsMax) {
         int requestBytesMax = settings.intOf("socket.request.max.bytes");
         long queuedBytesMax = settings.longOf("queued.max.request.bytes");
         if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {
@@ -480,7 +497,7 @@ public final class BrokerConfig {
                 settings.intOf("socket.send.buffer.bytes"),
                 settings.intOf("socket.receive.buffer.bytes"),
                 settings.intOf("socket.listen.backlog.size"),
-                ConnectionSettings.of(settings, listeners),
+                ConnectionSettings.of(settings, listeners).atMost(connectionsMax),
                 security.secured());
     }
 

@@ -23,6 +23,7 @@ import dev.millrace.broker.metrics.QuorumSeries;
 import dev.millrace.broker.peer.ControllerChannel;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.controller.ControllerContext;
+import dev.millrace.broker.request.controller.PartitionAdmission;
 import dev.millrace.broker.statemachine.Loop;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +42,7 @@ final class QuorumNode {
 
     private final ClientQuotas mutationQuotas;
     private final ImageLoader loader;
+    private final PartitionAdmission admission;
     private final boolean listed;
     private final LongAdder uncleanElections = new LongAdder();
     private volatile @Nullable ControllerHost controller;
@@ -81,6 +83,8 @@ final class QuorumNode {
                 environment.onFailure());
         mutationQuotas = entry.config.quotas();
         loader = new ImageLoader(raft, settings.quorum(), loop, environment.diskPool(), this::onChange);
+        admission = new PartitionAdmission(
+                settings.nodeId(), identity.clusterId(), entry.config.controllerSettings(), loader::heapBytesOf);
         NodeAuthorizer authorizer = environment.authorizer();
         if (authorizer != null) {
             loader.whenCaughtUp(() -> authorizer.load(entry.image));
@@ -96,6 +100,7 @@ final class QuorumNode {
         if (authorizer != null) {
             authorizer.onChange(change);
         }
+        admission.onChange(change);
         mutationQuotas.set(change.after().clients().quotas());
         ControllerHost host = controller;
         if (host != null && host.isActive()) {
@@ -127,7 +132,7 @@ final class QuorumNode {
         }
         DeadBrokerDetector detector = new DeadBrokerDetector(membership, entry.network, host::isActive);
         raft.start();
-        entry.apis.start(new ControllerContext(raft, host, loader, settings, mutationQuotas, detector::onHeartbeat));
+        entry.apis.start(new ControllerContext(raft, host, loader, settings, admission, mutationQuotas, detector::onHeartbeat));
         detector.start();
         return new ControllerAdmission(
                         membership, listed || entry.settings.quorum().autoJoin())

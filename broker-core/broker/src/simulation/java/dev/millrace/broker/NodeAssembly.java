@@ -85,7 +85,8 @@ public final class NodeAssembly {
                 Map.of(machine.disk().describe(""), machine.directoryId()),
                 null,
                 List.of(brokerEndpoint),
-                controllerEndpoints);
+                controllerEndpoints,
+                Long.MAX_VALUE);
         try {
             node = new QuorumNode(entry, found, identity);
         } catch (IOException e) {

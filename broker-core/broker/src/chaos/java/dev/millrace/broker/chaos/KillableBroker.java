@@ -42,16 +42,26 @@ final class KillableBroker implements AutoCloseable {
 
     /** @param options JVM options, such as the heap size */
     KillableBroker(Path folder, Map<String, String> settings, List<String> options) {
+        this(folder, settings, options, List.of());
+    }
+
+    /** @param openFiles the hard and the soft limit of the process */
+    KillableBroker(Path folder, Map<String, String> settings, List<String> options, int openFiles) {
+        this(folder, settings, options, List.of("sh", "-c", "ulimit -n " + openFiles + " && exec \"$@\"", "sh"));
+    }
+
+    private KillableBroker(Path folder, Map<String, String> settings, List<String> options, List<String> launcher) {
+        command.addAll(launcher);
         this.output = folder.resolve("broker.out");
         this.port = FreePorts.next();
         Map<String, String> all = new HashMap<>(settings);
         all.putIfAbsent("listeners", "PLAINTEXT://127.0.0.1:" + port);
         all.putIfAbsent("log.dirs", folder.resolve("data").toString());
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.addAll(List.of(
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -1,6 +1,7 @@
 package dev.millrace.broker.membership;
 
 import dev.millrace.broker.metadata.image.ClusterFeatures;
+import dev.millrace.broker.metadata.image.HeapFeature;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Endpoint;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param logDirs the ids of the usable log directories, by path
  * @param brokerEndpoints empty without the broker role
  * @param controllerEndpoints empty without the controller role
+ * @param heapBytes limits the partitions that the controller gives to the broker
  */
 public record NodeIdentity(
         String clusterId,
@@ -26,7 +28,8 @@ public record NodeIdentity(
         Map<String, Uuid> logDirs,
         @Nullable String rack,
         List<Endpoint> brokerEndpoints,
-        List<Endpoint> controllerEndpoints) {
+        List<Endpoint> controllerEndpoints,
+        long heapBytes) {
 
     BrokerRegistrationRequest.Builder brokerRegistration(int nodeId, long previousEpoch) {
         BrokerRegistrationRequestData request = new BrokerRegistrationRequestData()
@@ -47,6 +50,10 @@ public record NodeIdentity(
                         .setName(feature.name())
                         .setMinSupportedVersion(feature.minLevel())
                         .setMaxSupportedVersion(feature.maxLevel())));
+        request.features()
+                .add(new BrokerRegistrationRequestData.Feature()
+                        .setName(HeapFeature.NAME)
+                        .setMaxSupportedVersion(HeapFeature.levelOf(heapBytes)));
         return new BrokerRegistrationRequest.Builder(request);
     }
 

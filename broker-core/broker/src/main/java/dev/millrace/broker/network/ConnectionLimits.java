@@ -29,6 +29,12 @@ public record ConnectionLimits(
         static final OfListener NONE = new OfListener(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
+    /** Lowers max.connections to the descriptors that the process can spare. */
+    public ConnectionLimits atMost(int connections) {
+        return new ConnectionLimits(
+                Math.min(max, connections), perHostMax, perHostMaxOverrides, perSecondMax, listeners, exempt);
+    }
+
     int perHostMax(String host) {
         return perHostMaxOverrides.getOrDefault(host, perHostMax);
     }

@@ -115,6 +115,11 @@ final class Connections {
         if (limiter.hasRoom(listener)) {
             return true;
         }
+        LOG.warn(
+                "New connections wait until others close; raise max.connections or the limit on open files (ulimit -n):"
+                        + " listener={}, connections={}",
+                listener,
+                open.size());
         roomCallbacks.add(changed);
         return false;
     }

@@ -2,6 +2,7 @@ package dev.millrace.server.assembly;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.millrace.broker.log.file.DescriptorLimit;
 import dev.millrace.connect.rest.ConnectResources;
 import dev.millrace.connect.rest.ExtensionComponents;
 import dev.millrace.server.UserError;
@@ -131,7 +132,7 @@ class HttpService {
         }
         Protection protection = protect();
         try {
-            servers.add(HttpServer.bindLazily(
+            add(HttpServer.bindLazily(
                     listener,
                     AllowedHosts.of(settings, listener),
                     () -> {
@@ -158,10 +159,10 @@ class HttpService {
             routes.add(Route.withoutWorker());
         }
         HttpServer http = HttpServer.bind(listener, AllowedHosts.of(settings, listener), listed(routes), protection);
-        servers.add(http);
+        add(http);
         HttpListener further = schemas.listener();
         if (further != null) {
-            servers.add(HttpServer.bind(
+            add(HttpServer.bind(
                     further,
                     AllowedHosts.of(settings, further),
                     listed(List.of(registry.routeWithRoot(), Route.withoutWorker())),
@@ -170,6 +171,11 @@ class HttpService {
         ownRegistryUrl =
                 security == null || schemas.foreignUrl() != null ? http.localUrl() : bindForOwnClients(registry);
         connect.onBound(HttpListener.parse(http.address()), requireNonNullElse(schemas.foreignUrl(), ownRegistryUrl));
+    }
+
+    private void add(HttpServer server) {
+        server.limitConnections(DescriptorLimit.OF_PROCESS.sideConnections());
+        servers.add(server);
     }
 
     /** Returns the listener's URL, which contains a password. */

@@ -7,6 +7,8 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -310,6 +312,17 @@ public final class ServerConfig {
     /** Returns the settings of the Connect worker, without the prefix. */
     public Map<String, String> connect() {
         return withPrefix(CONNECT_PREFIX);
+    }
+
+    /** Returns the topics in which the worker and the schema registry keep their state. */
+    public Set<String> ownTopics() {
+        Map<String, Object> worker = new HashMap<>(WorkerConfig.definition().defaultValues());
+        worker.putAll(connect());
+        Set<String> topics = new HashSet<>(Set.of(raw(SCHEMAS_TOPIC)));
+        for (String key : List.of(WorkerConfig.CONFIG_TOPIC, WorkerConfig.OFFSET_TOPIC, WorkerConfig.STATUS_TOPIC)) {
+            topics.add(String.valueOf(worker.get(key)));
+        }
+        return topics;
     }
 
     /** Returns the settings that start with the prefix, without it. */

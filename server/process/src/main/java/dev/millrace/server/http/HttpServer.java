@@ -34,6 +34,7 @@ public final class HttpServer implements AutoCloseable {
     private final Protection protection;
     private @Nullable Selector firstConnection;
     private @Nullable UndertowServer undertow;
+    private int connectionsMax = Integer.MAX_VALUE;
 
     private HttpServer(HttpListener listener, Protection protection) throws IOException {
         this.listener = listener;
@@ -124,6 +125,15 @@ public final class HttpServer implements AutoCloseable {
             throws IOException {
         if (socket.isOpen()) {
             undertow = new UndertowServer(socket, allowedHosts, routes, limits, protection);
+            undertow.limitConnections(connectionsMax);
+        }
+    }
+
+    /** Leaves further connections in the kernel's backlog until others close. */
+    public synchronized void limitConnections(int max) {
+        connectionsMax = max;
+        if (undertow != null) {
+            undertow.limitConnections(max);
         }
     }
 

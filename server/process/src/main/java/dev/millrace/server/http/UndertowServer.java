@@ -7,6 +7,7 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.protocol.http.HttpOpenListener;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
@@ -79,6 +80,15 @@ final class UndertowServer implements AutoCloseable {
         acceptor.getAcceptSetter()
                 .set(ChannelListeners.openListenerAdapter(https == null ? http : https.encrypting(http)));
         acceptor.resumeAccepts();
+    }
+
+    void limitConnections(int max) {
+        try {
+            acceptor.setOption(Options.CONNECTION_HIGH_WATER, max);
+            acceptor.setOption(Options.CONNECTION_LOW_WATER, max);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Route routeOf(HttpServerExchange exchange, List<Route> routes) {

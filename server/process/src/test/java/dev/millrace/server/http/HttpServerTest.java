@@ -20,6 +20,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -210,6 +211,20 @@ class HttpServerTest {
         assertThat(answer(send("GET /heal"))).isEmpty();
         finish.countDown();
         assertThat(answer(waiting)).endsWith("done");
+    }
+
+    @Test
+    void serves_a_connection_over_the_limit_once_another_has_closed() throws IOException {
+        server.limitConnections(1);
+        Socket first = beginLongRequest();
+        Socket second = send("GET /health HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+        await().during(Duration.ofMillis(300))
+                .until(() -> second.getInputStream().available() == 0);
+
+        finish.countDown();
+        assertThat(answer(first)).endsWith("done");
+        first.close();
+        assertThat(answer(second)).endsWith("well");
     }
 
     /** Tries again if the server has hung up in the pause between the connection and the request. */

@@ -155,12 +155,11 @@ public final class Controller implements Decider<MetadataCommand, MetadataEvent>
         for (Uuid id : change.changedTopics()) {
             TopicImage before = change.before().topic(id);
             TopicImage after = change.after().topic(id);
+            counts.replace(before, after);
             if (before != null) {
-                counts.remove(before);
                 names.remove(before.name());
             }
             if (after != null) {
-                counts.add(after);
                 names.add(after.name());
             }
         }

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param brokerConfigs all configs from the configuration file, by Kafka's name
  * @param cordonedLogDirs the log directories that get no new partitions
  * @param brokerCheck runs last for a change of one broker's configs
+ * @param partitionLimit limits the creation of topics and partitions
  */
 public record ControllerSettings(
         int defaultPartitions,
@@ -19,7 +20,8 @@ public record ControllerSettings(
         boolean deleteTopicEnable,
         Map<String, String> brokerConfigs,
         CordonedLogDirs cordonedLogDirs,
-        BrokerConfigCheck brokerCheck) {
+        BrokerConfigCheck brokerCheck,
+        PartitionLimit partitionLimit) {
 
     /** Kafka's defaults. */
     public static final ControllerSettings DEFAULT =
@@ -37,11 +39,17 @@ public record ControllerSettings(
                 deleteTopicEnable,
                 brokerConfigs,
                 cordonedLogDirs,
-                BrokerConfigCheck.NONE);
+                BrokerConfigCheck.NONE,
+                PartitionLimit.NONE);
     }
 
     public ControllerSettings with(BrokerConfigCheck check) {
         return new ControllerSettings(
-                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check);
+                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check, partitionLimit);
+    }
+
+    public ControllerSettings with(PartitionLimit limit) {
+        return new ControllerSettings(
+                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, brokerCheck, limit);
     }
 }

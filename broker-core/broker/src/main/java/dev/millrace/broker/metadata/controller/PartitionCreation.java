@@ -22,12 +22,14 @@ final class PartitionCreation {
     private final ClusterImage image;
     private final ControllerSettings settings;
     private final ReplicaCounts counts;
+    private final HeapBudget budget;
     private final Decision.Builder<MetadataEvent> decision = Decision.builder();
 
     PartitionCreation(ClusterImage image, ControllerSettings settings, ReplicaCounts counts) {
         this.image = image;
         this.settings = settings;
         this.counts = new ReplicaCounts(counts);
+        this.budget = HeapBudget.ofStandalone(settings.partitionLimit(), image, counts);
     }
 
     Decision<MetadataEvent> decide(CreatePartitions command) {
@@ -84,6 +86,7 @@ final class PartitionCreation {
         } else {
             check(replicas, additional, replicationFactor);
         }
+        budget.take(HeapBudget.Growth.placed(topic.name(), existing, replicas));
         if (!validateOnly) {
             for (int i = 0; i < additional; i++) {
                 decision.event(new MetadataEvent.PartitionAdded(

@@ -5,14 +5,15 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the leaders and replicas on each broker, so that new partitions go to the brokers with the fewest. */
-final class ReplicaCounts {
+public final class ReplicaCounts {
 
     private final Map<Integer, Integer> leaders = new HashMap<>();
     private final Map<Integer, Integer> replicas = new HashMap<>();
 
-    ReplicaCounts() {}
+    public ReplicaCounts() {}
 
     /** Copies the counts, for planning. */
     ReplicaCounts(ReplicaCounts other) {
@@ -24,8 +25,14 @@ final class ReplicaCounts {
         topic.partitions().forEach(partition -> add(partition, 1));
     }
 
-    void remove(TopicImage topic) {
-        topic.partitions().forEach(partition -> add(partition, -1));
+    /** Counts the change of a topic; null stands for one that does not exist. */
+    public void replace(@Nullable TopicImage before, @Nullable TopicImage after) {
+        if (before != null) {
+            before.partitions().forEach(partition -> add(partition, -1));
+        }
+        if (after != null) {
+            add(after);
+        }
     }
 
     void clear() {
@@ -39,6 +46,10 @@ final class ReplicaCounts {
         for (int broker : partition.replicas()) {
             replicas.merge(broker, sign, Integer::sum);
         }
+    }
+
+    int partitions() {
+        return leaders.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     int leaders(int broker) {

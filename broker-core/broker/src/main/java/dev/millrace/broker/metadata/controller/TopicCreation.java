@@ -37,6 +37,7 @@ final class TopicCreation {
     private final TopicNames names;
     private final TopicNames siblings = new TopicNames();
     private final ReplicaCounts counts;
+    private final HeapBudget budget;
     private final Supplier<Uuid> randomIds;
     private final Policies policies;
     private final Decision.Builder<MetadataEvent> decision = Decision.builder();
@@ -53,6 +54,7 @@ final class TopicCreation {
         this.settings = settings;
         this.names = names;
         this.counts = new ReplicaCounts(counts);
+        this.budget = HeapBudget.ofStandalone(settings.partitionLimit(), image, counts);
         this.randomIds = randomIds;
         this.policies = policies;
     }
@@ -95,6 +97,7 @@ final class TopicCreation {
         Map<String, String> configs = checkedConfigs(topic);
         List<List<Integer>> replicas = topic.assignments().isEmpty() ? chooseReplicas(topic) : assignedReplicas(topic);
         policies.check(() -> describe(topic, replicas, configs));
+        budget.take(HeapBudget.Growth.placed(topic.name(), 0, replicas));
         Uuid id = randomIds.get();
         siblings.add(topic.name());
         if (!validateOnly) {

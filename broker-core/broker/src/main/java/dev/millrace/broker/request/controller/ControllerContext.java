@@ -18,5 +18,6 @@ public record ControllerContext(
         ControllerHost host,
         ImageLoader images,
         ControllerSettings settings,
+        PartitionAdmission admission,
         ClientQuotas quotas,
         IntConsumer onHeartbeat) {}

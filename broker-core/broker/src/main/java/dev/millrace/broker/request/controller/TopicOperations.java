@@ -27,6 +27,7 @@ import org.apache.kafka.common.requests.DeleteTopicsRequest;
 /** The controller's requests about topics. */
 final class TopicOperations {
     private static final short INVALID = Errors.INVALID_REQUEST.code();
+    private static final short NO_ROOM = Errors.POLICY_VIOLATION.code();
     private static final String REPEATED = "The topic appears more than once in the request.";
     private static final short KNOWS_DELETION_DISABLED = 3;
 
@@ -41,13 +42,21 @@ final class TopicOperations {
             refused.put(Topic.CLUSTER_METADATA_TOPIC_NAME, "This name is reserved for the metadata log.");
         }
         request.topics().removeIf(topic -> refused.containsKey(topic.name()));
+        PartitionAdmission.Verdict verdict = call.services.admission().admitTopics(request.topics());
+        request.topics().removeIf(topic -> verdict.refused.containsKey(topic.name()));
         return call.controller
                 .createTopics(call.context, request, topics.unique().keySet(), call.forwarded)
+                .whenComplete((response, error) -> release(call, verdict))
                 .thenApply(response -> {
                     refused.forEach((name, cause) -> response.topics()
                             .add(new CreatableTopicResult()
                                     .setName(name)
                                     .setErrorCode(INVALID)
+                                    .setErrorMessage(cause)));
+                    verdict.refused.forEach((name, cause) -> response.topics()
+                            .add(new CreatableTopicResult()
+                                    .setName(name)
+                                    .setErrorCode(NO_ROOM)
                                     .setErrorMessage(cause)));
                     return response.setThrottleTimeMs(call.throttleTimeMs());
                 });
@@ -56,8 +65,14 @@ final class TopicOperations {
     static CompletableFuture<CreatePartitionsResponseData> createPartitions(ControllerCall call) {
         CreatePartitionsRequestData request = call.data();
         Entries<String, CreatePartitionsTopic> topics = Entries.of(request.topics(), CreatePartitionsTopic::name);
+        PartitionAdmission.Verdict verdict =
+                call.services.admission().admitPartitions(topics.unique().values());
+        List<CreatePartitionsTopic> admitted = topics.unique().values().stream()
+                .filter(topic -> !verdict.refused.containsKey(topic.name()))
+                .toList();
         return call.controller
-                .createPartitions(call.context, List.copyOf(topics.unique().values()), request.validateOnly())
+                .createPartitions(call.context, admitted, request.validateOnly())
+                .whenComplete((results, error) -> release(call, verdict))
                 .thenApply(results -> {
                     CreatePartitionsResponseData response =
                             new CreatePartitionsResponseData().setThrottleTimeMs(call.throttleTimeMs());
@@ -66,9 +81,20 @@ final class TopicOperations {
                                     .setName(name)
                                     .setErrorCode(INVALID)
                                     .setErrorMessage(REPEATED)));
+                    verdict.refused.forEach((name, cause) -> response.results()
+                            .add(new CreatePartitionsTopicResult()
+                                    .setName(name)
+                                    .setErrorCode(NO_ROOM)
+                                    .setErrorMessage(cause)));
                     response.results().addAll(results);
                     return response;
                 });
+    }
+
+    private static void release(ControllerCall call, PartitionAdmission.Verdict verdict) {
+        call.services.images().whenCommittedIsLoaded().thenRun(() -> call.services
+                .admission()
+                .release(verdict));
     }
 
     static CompletableFuture<DeleteTopicsResponseData> delete(ControllerCall call) {

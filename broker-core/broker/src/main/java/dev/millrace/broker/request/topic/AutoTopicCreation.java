@@ -11,15 +11,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates missing topics that clients request (auto.create.topics.enable). Internal topics get the configs that their
  * coordinator needs. Any thread.
  */
 public final class AutoTopicCreation {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AutoTopicCreation.class);
 
     private final MetadataService metadata;
     private final boolean enabled;
@@ -70,6 +75,10 @@ public final class AutoTopicCreation {
     private static Map<String, ApiException> errors(List<CreateTopics.Outcome> outcomes) {
         Map<String, ApiException> errors = new ConcurrentHashMap<>();
         for (CreateTopics.Outcome outcome : outcomes) {
+            if (outcome.error() instanceof PolicyViolationException refusal) {
+                // The response has no room for the reason.
+                LOG.warn("can't create a topic automatically topic={} reason={}", outcome.name(), refusal.getMessage());
+            }
             if (outcome.error() != null && !(outcome.error() instanceof TopicExistsException)) {
                 errors.put(
                         outcome.name(),

@@ -2,11 +2,13 @@ package dev.millrace.broker.metadata.quorum.kraft;
 
 import dev.millrace.broker.config.QuorumSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.HeapFeature;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.statemachine.Loop;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.Node;
@@ -21,6 +23,7 @@ import org.apache.kafka.image.writer.ImageWriterOptions;
 import org.apache.kafka.image.writer.RaftSnapshotWriter;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.SupportedConfigChecker;
+import org.apache.kafka.metadata.VersionRange;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.RaftClient;
@@ -88,6 +91,13 @@ public final class ImageLoader {
         return loaded.cluster().controllers().values().stream()
                 .flatMap(controller -> controller.node(listenerName).stream())
                 .toList();
+    }
+
+    /** Returns the heap with which a broker has registered, if any. Any thread. */
+    public OptionalLong heapBytesOf(int brokerId) {
+        BrokerRegistration broker = loaded.cluster().broker(brokerId);
+        VersionRange heap = broker == null ? null : broker.supportedFeatures().get(HeapFeature.NAME);
+        return heap == null ? OptionalLong.empty() : OptionalLong.of(HeapFeature.bytesOf(heap.max()));
     }
 
     /** Runs the task on the loop once an image has reached the first high watermark that this node learns. Call before the quorum starts. */
