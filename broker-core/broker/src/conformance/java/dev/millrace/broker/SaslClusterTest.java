@@ -62,6 +62,7 @@ class SaslClusterTest {
         settings.put(oauth + "sasl.login.callback.handler.class", OAuthBearerLoginCallbackHandler.class.getName());
         settings.put("sasl.oauthbearer.token.endpoint.url", token.toUri().toString());
         settings.put("sasl.oauthbearer.jwks.endpoint.url", TestTokens.TRUSTED.jwksUrl(folder));
+        settings.put("sasl.oauthbearer.expected.issuer", TestTokens.ISSUER);
         settings.put("sasl.oauthbearer.expected.audience", TestTokens.AUDIENCE);
         cluster = new RunningCluster(folder, 3, settings, overTls(client("PLAIN", "admin", "secret"), false));
         cluster.start(1, 2, 3);

@@ -113,6 +113,7 @@ class SaslWireTest {
         settings.put(
                 "listener.name.main.oauthbearer.sasl.oauthbearer.jwks.endpoint.url",
                 "http://127.0.0.1:" + issuer.getAddress().getPort() + "/keys");
+        settings.put("sasl.oauthbearer.expected.issuer", TestTokens.ISSUER);
         settings.put("sasl.oauthbearer.expected.audience", TestTokens.AUDIENCE);
         settings.put("listener.name.expiring.plain.sasl.jaas.config", users);
         settings.put("listener.name.expiring.connections.max.reauth.ms", "1");
@@ -393,6 +394,10 @@ class SaslWireTest {
                 "SASL_PLAINTEXT://127.0.0.1:0",
                 "sasl.enabled.mechanisms",
                 "OAUTHBEARER",
+                "sasl.oauthbearer.expected.issuer",
+                TestTokens.ISSUER,
+                "sasl.oauthbearer.expected.audience",
+                TestTokens.AUDIENCE,
                 "sasl.oauthbearer.jwks.endpoint.url",
                 "http://127.0.0.1:" + issuer.getAddress().getPort() + "/none");
 

@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -216,6 +217,11 @@ public final class BrokerConfig {
     /** Returns whether the node opens or connects to a listener with TLS. */
     public boolean usesTls() {
         return security.secured().values().stream().anyMatch(listener -> SecuritySettings.usesTls(listener.protocol()));
+    }
+
+    /** Returns the error for an ssl.client.auth that no listener of the node enforces. HTTPS may enforce it. */
+    public Optional<String> ignoredClientAuth() {
+        return security.ignoredClientAuth();
     }
 
     /**

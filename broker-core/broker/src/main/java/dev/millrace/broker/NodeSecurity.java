@@ -171,6 +171,11 @@ final class NodeSecurity {
     void requireProtection(Map<String, String> configured, boolean hasAuthorizer) {
         boolean usesLogins = used.keySet().stream().anyMatch(checked::requiresLogin);
         new RequestedProtection(used.values(), usesLogins, hasAuthorizer).check(configured);
+        used.forEach((listener, protocol) -> RequestedProtection.checkListener(listener, protocol, configured));
+    }
+
+    Optional<String> ignoredClientAuth() {
+        return checked.ignoredClientAuth();
     }
 
     /** Returns a warning if other machines can connect without a login. Resolves host names. */

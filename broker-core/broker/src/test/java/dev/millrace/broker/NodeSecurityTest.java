@@ -41,6 +41,10 @@ class NodeSecurityTest {
                 "listeners=SASL_PLAINTEXT://:1;ssl.keystore.location=k | ssl.keystore.location is set, but no listener has TLS",
                 "sasl.enabled.mechanisms=PLAIN | sasl.enabled.mechanisms is set, but no listener asks for a login",
                 "listeners=SSL://:1;listener.name.ssl.plain.sasl.jaas.config=j | listener.name.ssl.plain.sasl.jaas.config is set",
+                "listeners=SSL://:1,PLAINTEXT://:2;listener.name.plaintext.ssl.client.auth=required"
+                        + " | listener.name.plaintext.ssl.client.auth is set, but the listener PLAINTEXT has PLAINTEXT",
+                "listeners=SASL_SSL://:1,SSL://:2;listener.name.ssl.sasl.enabled.mechanisms=PLAIN"
+                        + " | listener.name.ssl.sasl.enabled.mechanisms is set, but the listener SSL has SSL",
                 "super.users=User:admin | super.users is set, but every client may do everything",
                 "allow.everyone.if.no.acl.found=false | allow.everyone.if.no.acl.found is set, but every client",
                 BROKER

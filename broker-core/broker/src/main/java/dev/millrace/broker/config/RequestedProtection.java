@@ -28,6 +28,20 @@ public record RequestedProtection(Collection<SecurityProtocol> protocols, boolea
         }
     }
 
+    /** Refuses a setting with the prefix of a listener that lacks the protection, whatever the other listeners have. */
+    public static void checkListener(String listener, SecurityProtocol protocol, Map<String, String> configured) {
+        new TreeMap<>(configured).forEach((name, value) -> {
+            boolean isOwn = name.startsWith(SecuritySettings.prefixOf(listener)) && !value.isBlank();
+            boolean lacksTls = asksForTls(name, value.strip()) && !SecuritySettings.usesTls(protocol);
+            boolean lacksSasl = asksForLogins(name, value.strip()) && !SecuritySettings.usesSasl(protocol);
+            if (isOwn && (lacksTls || lacksSasl)) {
+                throw new ConfigException(name + " is set, but the listener " + listener + " has " + protocol
+                        + ": give it " + (lacksTls ? "SSL or " : "")
+                        + "SASL_SSL in listener.security.protocol.map, or remove the setting");
+            }
+        });
+    }
+
     private @Nullable String lack(String name, String value) {
         if (asksForTls(name, value) && protocols.stream().noneMatch(SecuritySettings::usesTls)) {
             return "no listener has TLS: use SSL or SASL_SSL in listeners";

@@ -2,6 +2,7 @@ package dev.millrace.broker.config;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -128,6 +129,21 @@ public final class SecuritySettings {
                 && valueOf(prefix, "ssl.truststore.location") == null
                 && valueOf(prefix, "ssl.truststore.certificates") == null
                 && !hasEngineFactory();
+    }
+
+    /** Returns an error if ssl.client.auth requires certificates, but is meant for a listener that asks for none. */
+    public Optional<String> ignoredClientAuth() {
+        if (!"required".equals(valueOf("", CLIENT_AUTH)) || listeners.containsValue(SecurityProtocol.SSL)) {
+            return Optional.empty();
+        }
+        return listeners.entrySet().stream()
+                .filter(listener -> listener.getValue() == SecurityProtocol.SASL_SSL)
+                .map(listener -> prefixOf(listener.getKey()) + CLIENT_AUTH)
+                .filter(own -> !settings.configured().containsKey(own))
+                .sorted()
+                .findFirst()
+                .map(own -> CLIENT_AUTH + " is required, but SASL_SSL asks for no certificate by that name: set " + own
+                        + "=required, or remove the setting");
     }
 
     /** Returns whether a listener reads the setting. */

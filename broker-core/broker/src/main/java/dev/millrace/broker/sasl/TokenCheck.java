@@ -1,5 +1,7 @@
 package dev.millrace.broker.sasl;
 
+import static org.apache.kafka.common.config.SaslConfigs.SASL_OAUTHBEARER_EXPECTED_AUDIENCE;
+import static org.apache.kafka.common.config.SaslConfigs.SASL_OAUTHBEARER_EXPECTED_ISSUER;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS;
@@ -64,7 +66,7 @@ final class TokenCheck implements CredentialCheck {
     /**
      * Reads the keys, and keeps them up to date until {@link #close}.
      *
-     * @throws ConfigException if the settings would verify no signature, or the keys can't be read
+     * @throws ConfigException if the settings would not verify signature, issuer and audience, or the keys can't be read
      */
     static TokenCheck open(MechanismSettings settings) {
         Class<?> type = (Class<?>) Objects.requireNonNull(settings.get(SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS));
@@ -77,6 +79,10 @@ final class TokenCheck implements CredentialCheck {
             throw new ConfigException("The listener " + settings.listener + " has OAUTHBEARER, but no keys to verify"
                     + " tokens: set " + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL + " to the JWKS of their issuer");
         }
+        if (withKeys) {
+            require(settings, SASL_OAUTHBEARER_EXPECTED_ISSUER, "any issuer that shares the keys", "iss");
+            require(settings, SASL_OAUTHBEARER_EXPECTED_AUDIENCE, "no audience", "aud");
+        }
         List<AppConfigurationEntry> jaas = settings.jaasEntries();
         try {
             return AllowedLocations.during(
@@ -86,6 +92,15 @@ final class TokenCheck implements CredentialCheck {
                     (withKeys ? SASL_OAUTHBEARER_JWKS_ENDPOINT_URL : SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS)
                             + " of the listener " + settings.listener + " can't be used: "
                             + MechanismSettings.rootMessage(e));
+        }
+    }
+
+    /** Kafka's validator skips the check of a claim whose setting is missing or empty. */
+    private static void require(MechanismSettings settings, String name, String accepted, String claim) {
+        Object value = settings.get(name);
+        if (value == null || (value instanceof List<?> list ? list.isEmpty() : value.toString().isBlank())) {
+            throw new ConfigException("The listener " + settings.listener + " would accept tokens with " + accepted
+                    + ": set " + name + " to the claim " + claim + " of your tokens");
         }
     }
 

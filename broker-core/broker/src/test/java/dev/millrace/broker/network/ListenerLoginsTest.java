@@ -25,6 +25,9 @@ class ListenerLoginsTest {
     private static final String PLAIN_JAAS =
             "listener.name.in.plain.sasl.jaas.config=" + SECURITY + "plain.PlainLoginModule required ";
     private static final String OAUTH = "sasl.enabled.mechanisms=OAUTHBEARER&";
+    private static final String KEYS = "sasl.oauthbearer.jwks.endpoint.url=file:///no/such/keys.json&";
+    private static final String ISSUER = "sasl.oauthbearer.expected.issuer=";
+    private static final String AUDIENCE = "sasl.oauthbearer.expected.audience=";
 
     private static ListenerSettings listener(ListenerSettings.Peers peers, String pairs) {
         Map<String, String> settings = new HashMap<>();
@@ -59,7 +62,12 @@ class ListenerLoginsTest {
                         + "oauthbearer.OAuthBearerValidatorCallbackHandler | no keys to verify tokens",
                 OAUTH + "sasl.oauthbearer.jwt.validator.class=" + SECURITY
                         + "oauthbearer.ClientJwtValidator | verifies no signature",
-                OAUTH + "sasl.oauthbearer.jwks.endpoint.url=file:///no/such/keys.json | /no/such/keys.json",
+                OAUTH + KEYS + ISSUER + "a&" + AUDIENCE + "b | /no/such/keys.json",
+                OAUTH + KEYS + AUDIENCE + "b | set sasl.oauthbearer.expected.issuer to the claim iss",
+                OAUTH + KEYS + ISSUER + "&" + AUDIENCE + "b | set sasl.oauthbearer.expected.issuer",
+                OAUTH + KEYS + ISSUER + "a | set sasl.oauthbearer.expected.audience to the claim aud",
+                OAUTH + KEYS + "listener.name.in.oauthbearer." + ISSUER + "a&" + AUDIENCE
+                        + " | set sasl.oauthbearer.expected.audience",
             })
     void stops_the_start_with_one_line(String settings, String message) {
         assertThatThrownBy(() -> open(ListenerSettings.Peers.NONE, settings))

@@ -13,17 +13,17 @@ import dev.millrace.connect.access.RoleAcls;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.FreePorts;
 import dev.millrace.testing.Patience;
-import dev.millrace.testing.TestAuthority;
 import dev.millrace.testing.TestAuthority.Identity;
+import dev.millrace.testing.TestAuthority;
 import dev.millrace.testing.TestTokens;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -97,6 +97,7 @@ class HttpSecurityTest {
                 "listener.name.sasl_plaintext.plain.sasl.jaas.config=" + PLAIN
                         + "user_root=pw user_look=pw user_operate=pw user_administer=pw user_none=pw user_guessed=pw;",
                 "sasl.oauthbearer.jwks.endpoint.url=" + TestTokens.TRUSTED.jwksUrl(folder),
+                "sasl.oauthbearer.expected.issuer=" + TestTokens.ISSUER,
                 "sasl.oauthbearer.expected.audience=" + TestTokens.AUDIENCE,
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users=User:root",
@@ -584,5 +585,19 @@ class HttpSecurityTest {
             assertThat(status(misled.httpAddress().orElseThrow() + "/metrics", as("root")))
                     .isEqualTo(503);
         }
+    }
+
+    @Test
+    void required_certificates_that_no_listener_would_ask_for_stop_the_start() {
+        Map<String, String> settings = new HashMap<>(NODE.settings());
+        settings.putAll(ServerConfig.parseOverrides(List.of(
+                "listeners=SASL_SSL://127.0.0.1:0",
+                "log.dirs=" + folder.resolve("unasked"),
+                "sasl.enabled.mechanisms=SCRAM-SHA-512",
+                "ssl.client.auth=required",
+                "http.listeners=http://127.0.0.1:0")));
+
+        assertThatThrownBy(() -> MillraceServer.start(ServerConfig.of(settings, Map.of())).close())
+                .hasMessageContaining("set listener.name.sasl_ssl.ssl.client.auth=required");
     }
 }
