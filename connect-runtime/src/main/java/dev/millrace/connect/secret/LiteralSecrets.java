@@ -21,6 +21,10 @@ public final class LiteralSecrets {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]+:[^}]*}");
     private static final String IN_REFERENCE = "\0";
+    private static final Pattern OUTSIDE_REFERENCES = Pattern.compile("[^\\x00]+");
+
+    /** Text that joins references, as in {@code ${env:USER}:${env:PASSWORD}}. */
+    private static final Pattern JOINT = Pattern.compile("(?i)(basic|bearer)?\\W*");
 
     private final Set<String> passwords;
 
@@ -66,10 +70,25 @@ public final class LiteralSecrets {
                         .toList();
     }
 
+    /**
+     * Returns whether a setting deserves a warning for a secret that is written out. The syntax around references is hidden
+     * too, but is no reason for one.
+     */
+    public boolean isWrittenOut(String setting, @Nullable String value) {
+        if (value == null || !REFERENCE.matcher(value).find()) {
+            return !in(setting, value).isEmpty();
+        }
+        return in(setting.endsWith("jaas.config") ? "" : setting, value).stream()
+                .anyMatch(JOINT.asMatchPredicate().negate());
+    }
+
     /** Returns all secrets of a config, and the secrets within them, such as the password in a JAAS config. */
     public Set<String> in(Map<String, String> config) {
         Set<String> secrets = new LinkedHashSet<>();
         config.forEach((setting, value) -> {
+            if (!setting.equals("name")) {
+                secrets.addAll(in("", value));
+            }
             for (String secret : in(setting, value)) {
                 secrets.add(secret);
                 secrets.addAll(in("", secret));
@@ -87,11 +106,18 @@ public final class LiteralSecrets {
                 .matcher(value)
                 .replaceAll(match -> IN_REFERENCE.repeat(match.group().length()));
         boolean flag = value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
-        if (blanked.equals(value) && (passwords.contains(setting) || (SecretPatterns.isSecretName(setting) && !flag))) {
+        boolean isSecret = passwords.contains(setting) || (SecretPatterns.isSecretName(setting) && !flag);
+        if (isSecret && blanked.equals(value)) {
             return List.of(new Span(0, value.length()));
         }
-        return SecretPatterns.embeddedIn(blanked).stream()
-                .filter(span -> !blanked.substring(span.start(), span.end()).contains(IN_REFERENCE))
-                .toList();
+        return (isSecret ? List.of(new Span(0, value.length())) : SecretPatterns.embeddedIn(blanked))
+                .stream()
+                        .flatMap(span -> OUTSIDE_REFERENCES
+                                .matcher(blanked)
+                                .region(span.start(), span.end())
+                                .results())
+                        .filter(text -> !text.group().isBlank())
+                        .map(text -> new Span(text.start(), text.end()))
+                        .toList();
     }
 }

@@ -176,7 +176,7 @@ public final class ConfigSecrets {
     public void warnIfReadable(Map<String, String> stored) {
         LiteralSecrets literals = literals(stored);
         List<String> readable = stored.keySet().stream()
-                .filter(setting -> !literals.in(setting, stored.get(setting)).isEmpty())
+                .filter(setting -> literals.isWrittenOut(setting, stored.get(setting)))
                 .sorted()
                 .toList();
         if (!readable.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.millrace.connect.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,8 +18,12 @@ class LiteralSecretsTest {
             camel.s3.secretKey    | «abc»
             auth.token            | «abc»
             sasl.jaas.config      | «Plain required username="u" password="p";»
-            sasl.jaas.config      | Plain required username="${env:U}" password="«p \\" q»";
-            sasl.jaas.config      | Plain required username="u" password="${file:/a:b}";
+            sasl.jaas.config      | «Plain required username="»${env:U}«" password="p \\" q";»
+            sasl.jaas.config      | «Plain required username="u" password="»${file:/a:b}«";»
+            basic.auth.user.info  | ${env:REG_USER}«:literal-Passw0rd-123»
+            database.password     | «salt»${file:/a:b}«pepper»${env:C}
+            database.password     | ${file:/a:b} ${env:C}
+            url                   | jdbc:postgresql://h/db?password=«pepper»${env:P}&ssl=true
             database.password     | ${file:/a:b}
             database.password     | «a${b}c»
             url                   | mongodb://me:«p@ss:w»@host:27017/db
@@ -57,5 +62,24 @@ class LiteralSecretsTest {
 
         assertThat(LiteralSecrets.BY_NAME.mask(Map.of("file", json)))
                 .containsEntry("file", "{\"private_key\":\"[hidden]\"}");
+    }
+
+    @Test
+    void masks_the_text_beside_a_reference_in_a_setting_that_a_plugin_defines_as_a_password() {
+        assertThat(new LiteralSecrets(Set.of("login")).mask(Map.of("login", "${env:U}/tiger")))
+                .containsEntry("login", "${env:U}[hidden]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            basic.auth.user.info | ${env:U}:tiger                                     | true
+            basic.auth.user.info | ${env:U}:${env:P}                                  | false
+            authorization        | Bearer ${env:T}                                    | false
+            sasl.jaas.config     | Plain required username="u" password="${env:P}";   | false
+            sasl.jaas.config     | Plain required username="${env:U}" password="p";   | true
+            database.password    | !                                                  | true
+            """)
+    void warns_of_a_secret_beside_a_reference_but_not_of_syntax(String setting, String value, boolean warns) {
+        assertThat(LiteralSecrets.BY_NAME.isWrittenOut(setting, value)).isEqualTo(warns);
     }
 }

@@ -18,9 +18,7 @@ public final class SecretFiles {
     public static Optional<String> exposure(Path file, Map<String, String> written) {
         boolean hasSecrets = written.entrySet().stream()
                 .filter(setting -> !setting.getKey().contains("ssl.truststore."))
-                .anyMatch(setting -> !LiteralSecrets.BY_NAME
-                        .in(setting.getKey(), setting.getValue())
-                        .isEmpty());
+                .anyMatch(setting -> LiteralSecrets.BY_NAME.isWrittenOut(setting.getKey(), setting.getValue()));
         return hasSecrets ? exposure(file) : Optional.empty();
     }
 
