@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
@@ -42,7 +43,16 @@ public final class TableHeader {
             return null;
         }
         String start = PREFIX + plain(record.topic()) + ":";
-        return text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
+        String table = text.startsWith(start) ? URLDecoder.decode(text.substring(start.length()), UTF_8) : null;
+        return table != null && spells(plain(record.topic()), table) ? table : null;
+    }
+
+    /** Any writer of a topic chooses its headers, so a header only restores the signs that the topic's name lacks. */
+    private static boolean spells(String topic, String table) {
+        String hash = "_" + Integer.toHexString(table.hashCode());
+        return Stream.of(table, table.substring(table.lastIndexOf('.') + 1))
+                .map(TableHeader::plain)
+                .anyMatch(name -> topic.equalsIgnoreCase(name) || topic.equalsIgnoreCase(name + hash));
     }
 
     /** Returns the text of a header, whatever its converter has made of it; null without one. */
