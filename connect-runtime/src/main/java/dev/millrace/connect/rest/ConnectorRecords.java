@@ -63,6 +63,14 @@ public final class ConnectorRecords {
         }
     }
 
+    /** Refuses a replay to a topic that the caller may not write. The letter may be the caller's own work. */
+    static void requireWrite(Caller caller, String topic) {
+        Right write = Right.onTopic(AclOperation.WRITE, topic);
+        if (!caller.has(HttpRole.ADMINISTER) && !write.isHeldBy(caller)) {
+            throw MissingRightsException.of(caller, List.of(write));
+        }
+    }
+
     /** The caller's ACLs say nothing about a name that a config provider resolves, or about another cluster. */
     private static boolean hasAclsHere(String topic, Map<String, String> config) {
         return !topic.contains("${")

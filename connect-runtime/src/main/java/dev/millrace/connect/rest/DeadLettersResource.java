@@ -74,7 +74,8 @@ public final class DeadLettersResource {
                 .replay(
                         connector,
                         ids.stream().map(String::valueOf).collect(Collectors.toSet()),
-                        Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT));
+                        Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT),
+ topic -> ConnectorRecords.requireWrite(caller, topic));
     }
 
     private DeadLetterRequests requestsFor(Caller caller, String connector) {

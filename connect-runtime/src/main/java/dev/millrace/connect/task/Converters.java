@@ -75,7 +75,7 @@ public final class Converters {
     }
 
     /** Converts a record outside a task, without an error policy. */
-    SinkRecord fromBroker(ConsumerRecord<byte[], byte[]> record) {
+    public SinkRecord fromBroker(ConsumerRecord<byte[], byte[]> record) {
         return sinkRecord(record, keyIn(record), valueIn(record), headersIn(record));
     }
 
@@ -132,6 +132,11 @@ public final class Converters {
 
     private byte @Nullable [] valueOut(ConnectRecord<?> record) {
         return values.fromConnectData(record.topic(), outgoing, record.valueSchema(), record.value());
+    }
+
+    /** Reads the key of a record that these converters have written. */
+    public SchemaAndValue key(String topic, Headers written, byte[] key) {
+        return keys.toConnectData(topic, written, key);
     }
 
     private SchemaAndValue keyIn(ConsumerRecord<byte[], byte[]> record) {

@@ -8,7 +8,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 
 /** Recognizes errors that come from an unavailable service instead of from a record. */
-final class Outages {
+public final class Outages {
 
     /** By simple name, since plugins bring their own client libraries. Superclasses count too. */
     private static final Pattern TYPES = Pattern.compile(
@@ -38,6 +38,11 @@ final class Outages {
                 || (isConverter(stage)
                         && error.getClass() == ConnectException.class
                         && error.getCause() instanceof ConfigException);
+    }
+
+    /** Returns whether a converter, transformation or connector has failed for another reason than its record. */
+    public static boolean isTemporary(Exception error) {
+        return explain(error) || blockConverter(Stage.VALUE_CONVERTER, error);
     }
 
     private static boolean isConverter(Stage stage) {

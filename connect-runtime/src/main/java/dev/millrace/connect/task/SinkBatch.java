@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -36,12 +37,13 @@ final class SinkBatch {
         if (!replay) {
             topicsInUse.add(partition.topic());
         }
+        Set<Long> outdated = replay ? settings.recovery().replayCheck().outdated(consumed) : Set.of();
         PartitionLedger ledger = settings.counters().ledger().of(partition);
         for (ConsumerRecord<byte[], byte[]> position : consumed) {
             boolean first = ledger.onRead(position.offset());
             if (dead.hasLetter(partition, position)) {
                 ledger.onSetAside(position.offset());
-            } else if (!convert(position, replay) && first) {
+            } else if (((replay && outdated.contains(position.offset())) || !convert(position, replay)) && first) {
                 ledger.onFiltered();
             }
         }

@@ -17,7 +17,8 @@ public record SinkRecovery(
         boolean buffers,
         int consecutiveMax,
         Supplier<SinkTask> instances,
-        @Nullable String replayTopic) {
+        @Nullable String replayTopic,
+        ReplayCheck replayCheck) {
 
     /** For a sink without a dead letter queue. */
     public static final SinkRecovery NONE = new SinkRecovery(
@@ -27,7 +28,8 @@ public record SinkRecovery(
             () -> {
                 throw new IllegalStateException("Only a search replaces a task");
             },
-            null);
+            null,
+            ReplayCheck.NONE);
 
     boolean hasQueue() {
         return !equals(NONE);

@@ -30,6 +30,7 @@ public final class SourceLetters {
 
     private static final String TIMESTAMP = "__millrace.errors.timestamp";
     private static final String FORMAT = "__millrace.errors.format";
+    private static final String ORDERED = "__millrace.errors.ordered";
     private static final String WITH_SCHEMAS = "connect-json";
     private static final String PLAIN = "plain-json";
 
@@ -74,6 +75,7 @@ public final class SourceLetters {
         ErrorHeaders.add(headers, SOURCE_OFFSET, position(record.sourceOffset()));
         ErrorHeaders.add(
                 headers, TIMESTAMP, record.timestamp()); // The queue might refuse it as the letter's timestamp.
+        ErrorHeaders.add(headers, ORDERED, true);
         ErrorHeaders.add(headers, FORMAT, format);
         return new ProducerRecord<>(
                 topic,
@@ -90,6 +92,11 @@ public final class SourceLetters {
             position.forEach((key, value) -> shown.put(key, value instanceof String text ? hide.apply(text) : value));
         }
         return PlainValues.json(null, shown);
+    }
+
+    /** Returns whether the letter's task has kept a {@link LetterOrder}. */
+    public static boolean isOrdered(ConsumerRecord<byte[], byte[]> letter) {
+        return ErrorHeaders.text(letter.headers(), ORDERED) != null;
     }
 
     /**

@@ -149,6 +149,9 @@ public final class WorkerSourceTask implements WorkerTask {
                 throw errors.giveUpOrFail(Stage.KAFKA_PRODUCE, KafkaProducer.class, refusal);
             }
             topics.ensure(converted.topic());
+            if (queue != null && converted.key() != null) {
+                queue.order().beforeSend(record);
+            }
             delivery.send(record, converted);
             topicsInUse.add(converted.topic());
         } catch (RecordSkippedException e) {
@@ -156,6 +159,7 @@ public final class WorkerSourceTask implements WorkerTask {
                 delivery.drop(record);
             } else {
                 delivery.sendDeadLetter(record, queue.letters().write(e.failed()));
+                queue.order().onLetterSent(record);
             }
         }
     }

@@ -4,6 +4,8 @@ import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.task.DeadLetterQueue;
 import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
+import dev.millrace.connect.task.LetterOrder;
+import dev.millrace.connect.task.ReplayCheck;
 import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SourceDeadLetters;
@@ -58,7 +60,7 @@ public final class DeadLetterParts {
         return new DeadLetterQueue(producer, settings.topic(), settings.withContext(), counters, hide);
     }
 
-    SinkRecovery sinkRecovery(SinkTask task, Supplier<SinkTask> instances) {
+    SinkRecovery sinkRecovery(SinkTask task, Supplier<SinkTask> instances, ReplayCheck check) {
         DeadLetterSettings.PutMode mode = tolerant ? settings.putMode() : DeadLetterSettings.PutMode.OFF;
         SinkRecovery.Search search =
                 switch (mode) {
@@ -79,7 +81,7 @@ public final class DeadLetterParts {
                                 UnknownTopicOrPartitionException.class,
                                 TopicAuthorizationException.class))
                 .isPresent();
-        return new SinkRecovery(search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null);
+        return new SinkRecovery(search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null, check);
     }
 
     /** Returns the queue of a source whose producer is from {@link RecordClients#producer} with these settings. */
@@ -98,7 +100,7 @@ public final class DeadLetterParts {
         };
         return new SourceDeadLetters(
                 new SourceLetters(settings.topic(), hide),
-                new TopicLimitsCheck(admin, existing, producerSettings, clock));
+                new TopicLimitsCheck(admin, existing, producerSettings, clock), new LetterOrder(clock));
     }
 
     /** Creates the replay topic. Its records never expire: a letter that outlives its record would be replayed again. */

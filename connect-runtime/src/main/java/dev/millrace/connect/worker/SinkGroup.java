@@ -4,7 +4,6 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.GroupLag;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.Futures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.MemberToRemove;
@@ -71,11 +68,7 @@ final class SinkGroup implements AutoCloseable {
         if (ofJob) {
             return Futures.get(new GroupLag(admin, id).inCommittedTopics(), "read the lag of group " + id, LAG_TIMEOUT);
         }
-        String regex = config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim();
-        Predicate<String> topics = regex.isEmpty()
-                ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains
-                : Pattern.compile(regex).asMatchPredicate();
-        return Futures.get(new GroupLag(admin, id).in(topics), "read the lag of group " + id, LAG_TIMEOUT);
+        return Futures.get(new GroupLag(admin, id).in(OwnTopics.ofSink(config)), "read the lag of group " + id, LAG_TIMEOUT);
     }
 
     /** Sets the offsets of a stopped sink; null removes one. */

@@ -179,7 +179,7 @@ final class TaskFactory implements TaskThread.Parts {
         Producer<byte[], byte[]> producer = held(
                 held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
         PluginMetrics ofTask = pluginMetrics(owner.task(), held);
-        TopicEnsurer topics = topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held);
+        TopicEnsurer topics = refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
         if (queued) {
             settings = settings.with(
                     new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)
@@ -250,6 +250,22 @@ final class TaskFactory implements TaskThread.Parts {
         };
     }
 
+    /** The input may choose a topic, by the name of a table or a field. A config may name an internal one, to restore it. */
+    private TopicEnsurer refusingInternal(Clients.Owner owner, TopicEnsurer topics) {
+        if (clients.writesElsewhere(owner)) {
+            return topics;
+        }
+        InternalTopics internal = config.internalTopics();
+        Set<String> named = OwnTopics.namedBySource(owner.config());
+        return topic -> {
+            if (topic != null && internal.contains(topic) && !named.contains(topic)) {
+                throw new ConnectException("A record is for the internal topic " + topic
+                        + ": give the connector's topics a prefix, or leave that input out");
+            }
+            topics.ensure(topic);
+        };
+    }
+
     private TopicEnsurer topicEnsurer(
             Clients.Owner owner, Supplier<List<String>> expected, TaskThread thread, List<AutoCloseable> held) {
         if (!config.topicCreation() || !TopicCreationRules.isUsedBy(owner.config())) {
@@ -281,7 +297,7 @@ final class TaskFactory implements TaskThread.Parts {
             thread.onAbandon(() -> producer.close(Duration.ZERO));
             reporters.add(parts.sinkQueue(producer, thread.counters()));
             recovery = parts.sinkRecovery(
-                    task, () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)));
+                    task, () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)), held(held, new ReplayWatch(plugins, clients, owner)));
         }
         ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
         SinkTaskSettings settings = new SinkTaskSettings(

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.job.JobSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,9 +19,9 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -239,8 +240,10 @@ public final class WorkerConfig {
     private final GroupSettings group;
     private final RequestSettings requests;
     private final ClientLayers layers = new ClientLayers();
+    private final String registryTopic;
 
-    private WorkerConfig(AbstractConfig parsed, Exposure exposure) {
+    private WorkerConfig(AbstractConfig parsed, Exposure exposure, String registryTopic) {
+        this.registryTopic = registryTopic;
         this.exposure = exposure;
         this.parsed = parsed;
         this.group = GroupSettings.of(parsed);
@@ -266,12 +269,23 @@ public final class WorkerConfig {
     static WorkerConfig withoutReferences(Map<String, String> settings) {
         // Kafka's own lookup of config providers uses the class path only, so it gets none.
         return new WorkerConfig(
-                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), Exposure.NONE);
+                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), Exposure.NONE, InternalTopics.USUAL_OF_REGISTRY);
     }
 
     /** Returns these settings for a process that clients reach in this way. */
     public WorkerConfig with(Exposure reached) {
-        return new WorkerConfig(parsed, reached);
+        return new WorkerConfig(parsed, reached, registryTopic);
+    }
+
+    /** Returns these settings for a cluster whose schema registry has this topic. */
+    public WorkerConfig withRegistryTopic(String topic) {
+        return new WorkerConfig(parsed, exposure, topic);
+    }
+
+    public InternalTopics internalTopics() {
+        Set<String> names = new HashSet<>(ownTopics());
+        names.addAll(List.of(activityTopic(), registryTopic, InternalTopics.USUAL_OF_REGISTRY));
+        return new InternalTopics(names);
     }
 
     /** A topic that stores the worker's state. */

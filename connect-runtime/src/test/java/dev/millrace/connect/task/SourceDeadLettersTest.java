@@ -32,7 +32,7 @@ class SourceDeadLettersTest {
 
     private WorkerSourceTask sendOne(ProduceCheck check) {
         harness.tolerant = true;
-        return sendOne(harness.settings().with(new SourceDeadLetters(letters, check)));
+        return sendOne(harness.settings().with(new SourceDeadLetters(letters, check, new LetterOrder(harness.clock))));
     }
 
     private WorkerSourceTask sendOne(SourceTaskSettings settings) {

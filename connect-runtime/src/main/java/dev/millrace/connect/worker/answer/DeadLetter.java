@@ -22,8 +22,16 @@ public record DeadLetter(
     public enum State {
         PENDING,
         REPLAYED,
+
+        /** A replay has skipped the letter, since its key has a later record. */
+        OUTDATED,
         /** The letter names no connector and may be another writer's. It is replayed only by its id. */
-        UNCLAIMED
+        UNCLAIMED;
+
+        /** Returns whether no replay delivers the letter any more. */
+        public boolean isSettled() {
+            return this == REPLAYED || this == OUTDATED;
+        }
     }
 
     /**
@@ -49,6 +57,7 @@ public record DeadLetter(
      * @param remaining letters beyond the limit
      * @param failed letters that stay in the queue because of an error
      * @param errors the first errors, by letter
+     * @param outdated letters whose key has a later record, and that are only marked
      */
-    public record Replay(long replayed, long duplicates, long remaining, long failed, Map<String, String> errors) {}
+    public record Replay(long replayed, long duplicates, long remaining, long failed, Map<String, String> errors, long outdated) {}
 }

@@ -38,8 +38,12 @@ public final class TopicScan {
         return values;
     }
 
-    /** Passes records to {@code wantsMore} until it returns false. Records written meanwhile are left out. */
-    public static void read(
+    /**
+     * Passes records to {@code wantsMore} until it returns false. Records written meanwhile are left out.
+     *
+     * @return the ends of the partitions at the start
+     */
+    public static Map<TopicPartition, Long> read(
             Consumer<byte[], byte[]> consumer,
             List<TopicPartition> partitions,
             Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
@@ -56,10 +60,11 @@ public final class TopicScan {
                 long end = ends.getOrDefault(partition, 0L);
                 for (ConsumerRecord<byte[], byte[]> record : records.records(partition)) {
                     if (record.offset() < end && !wantsMore.test(record)) {
-                        return;
+                        return ends;
                     }
                 }
             }
         }
+        return ends;
     }
 }

@@ -22,7 +22,6 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,17 +131,17 @@ final class ConnectorQueue implements AutoCloseable {
             List<TopicPartition> partitions = partitions(queue);
             reader.assign(partitions);
             Map<TopicPartition, Long> ends = reader.endOffsets(partitions);
-            Map<String, Long> firsts = new HashMap<>();
+            Map<String, SettledLetters> settled = new HashMap<>();
             long skipped = 0;
             for (var beginning : reader.beginningOffsets(partitions).entrySet()) {
                 TopicPartition partition = beginning.getKey();
                 long first = Math.max(
                         beginning.getValue(), start.of(partition.partition(), requireNonNull(ends.get(partition))));
                 reader.seek(partition, first);
-                firsts.put(queue.topicId() + ":" + partition.partition(), first);
+                settled.put(queue.topicId() + ":" + partition.partition(), new SettledLetters(first));
                 skipped += first - beginning.getValue();
             }
-            Set<String> replayed = replayed(firsts);
+            readMarks(settled);
             DeadLetter.State nameless = ownsNameless() ? DeadLetter.State.PENDING : DeadLetter.State.UNCLAIMED;
             TopicScan.read(reader, partitions, record -> {
                 String writer = ErrorHeaders.text(record.headers(), ErrorHeaders.CONNECTOR);
@@ -152,8 +151,9 @@ final class ConnectorQueue implements AutoCloseable {
                 String id = record.partition() + ":" + record.offset();
                 String key = queue.topicId() + ":" + id;
                 DeadLetter.State open = writer == null ? nameless : DeadLetter.State.PENDING;
-                return wantsMore.test(
-                        new Letter(record, id, key, replayed.contains(key) ? DeadLetter.State.REPLAYED : open));
+                DeadLetter.State state = requireNonNull(settled.get(queue.topicId() + ":" + record.partition()))
+                        .state(record.offset(), open);
+                return wantsMore.test(new Letter(record, id, key, state));
             });
             return skipped;
         }
@@ -162,24 +162,22 @@ final class ConnectorQueue implements AutoCloseable {
     /**
      * Reads with a sink's own isolation level: a sink that sees the records of an aborted replay has received them.
      *
-     * @param firsts the first offset that matters, by the part of a key before its offset
+     * @param settled receives the marks, by the part of a key before its offset
      */
-    private Set<String> replayed(Map<String, Long> firsts) {
-        Set<String> keys = new HashSet<>();
+    private void readMarks(Map<String, SettledLetters> settled) {
         describe(replayTopic).ifPresent(topic -> {
             try (var reader = reader(owner.type() == ConnectorType.SOURCE)) {
                 TopicScan.read(reader, partitions(topic), record -> {
                     String key = String.valueOf(ReplayRecords.letterId(record));
                     int colon = key.lastIndexOf(':');
-                    Long first = firsts.get(key.substring(0, Math.max(0, colon)));
-                    if (first != null && Long.parseLong(key.substring(colon + 1)) >= first) {
-                        keys.add(key);
+                    SettledLetters letters = settled.get(key.substring(0, Math.max(0, colon)));
+                    if (letters != null) {
+                        letters.add(Long.parseLong(key.substring(colon + 1)), ReplayRecords.isOutdated(record));
                     }
                     return true;
                 });
             }
         });
-        return keys;
     }
 
     /** Returns whether this connector writes letters without headers, and no other connector writes to its queue. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,6 @@ public final class DeadLetterRequests {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRequests.class);
 
     private static final int LISTED_MAX = 10_000;
-    private static final int REPLAYED_MAX = 100_000;
     private static final int ERROR_CHARS_MAX = 500;
 
     private final ConnectWorker worker;
@@ -38,7 +38,7 @@ public final class DeadLetterRequests {
     }
 
     /**
-     * Counts a connector's letters and returns the last ones; with {@code all}, also replayed ones.
+     * Counts a connector's letters and returns the last ones; with {@code all}, also settled ones.
      *
      * @param tail the number of offsets to read at the end of each partition; null for all
      */
@@ -51,11 +51,12 @@ public final class DeadLetterRequests {
         for (DeadLetter.State state : DeadLetter.State.values()) {
             counts.put(state, 0L);
         }
+        counts.remove(DeadLetter.State.OUTDATED); // Clients that lack this state can read the counts until a letter has it.
         Deque<DeadLetter> last = new ArrayDeque<>();
         try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
             long unread = queue.read((partition, end) -> tail == null ? 0 : end - tail, letter -> {
                 counts.merge(letter.state(), 1L, Long::sum);
-                if (all || letter.state() != DeadLetter.State.REPLAYED) {
+                if (all || !letter.state().isSettled()) {
                     last.add(summary(letter));
                 }
                 if (last.size() > limit) {
@@ -109,12 +110,21 @@ public final class DeadLetterRequests {
 
     /** Replays the letters with these ids, or all pending letters if there are no ids. */
     public DeadLetter.Replay replay(String connector, Set<String> ids, int limit) {
-        requireLimit(limit, REPLAYED_MAX);
+        return replay(connector, ids, limit, topic -> {});
+    }
+
+    /**
+     * Replays for a user.
+     *
+     * @param requireWrite throws for a topic that the user may not write; no letter is replayed then
+     */
+    public DeadLetter.Replay replay(String connector, Set<String> ids, int limit, Consumer<String> requireWrite) {
+        requireLimit(limit, ReplayRun.LETTERS_MAX);
         try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
             if (!ids.isEmpty()) {
                 find(queue, ids);
             }
-            return new ReplayRun(worker, queue, ids, limit).run();
+            return new ReplayRun(worker, queue, ids, limit, requireWrite).run();
         }
     }
 

@@ -13,19 +13,21 @@ import dev.millrace.connect.worker.answer.DeadLetter;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replays dead letters in one transaction, with the marks that keep them from a second replay. The transactional id belongs
@@ -36,20 +38,27 @@ final class ReplayRun {
     private static final int TIMEOUT_MS = 100_000;
     private static final int ERRORS_MAX = 100;
 
+    /** Bounds the memory: a replay keeps a few digests of each of its letters, and nothing of other records. */
+    static final int LETTERS_MAX = 100_000;
+
     private final ConnectWorker worker;
     private final ConnectorQueue queue;
     private final Set<String> ids;
     private final int limit;
+    private final Consumer<String> requireWrite;
     private final TaskClock clock = RequestClock.lasting(Duration.ofMillis(TIMEOUT_MS));
 
+    private final Map<String, ReplayTarget.Candidate> candidates = new HashMap<>();
     private final Set<UUID> delivered = new HashSet<>();
     private final Map<String, String> errors = new LinkedHashMap<>();
     private long replayed;
+    private long outdated;
     private long duplicates;
     private long remaining;
     private long failed;
 
-    ReplayRun(ConnectWorker worker, ConnectorQueue queue, Set<String> ids, int limit) {
+    ReplayRun(ConnectWorker worker, ConnectorQueue queue, Set<String> ids, int limit, Consumer<String> requireWrite) {
+        this.requireWrite = requireWrite;
         this.worker = worker;
         this.queue = queue;
         this.ids = ids;
@@ -64,9 +73,9 @@ final class ReplayRun {
                 var parts = new DeadLetterParts(worker.settings().groupId(), queue.owner(), queue.admin(), clock);
                 parts.ensureReplayTopic();
                 try (ReplayTarget target = queue.owner().type() == ConnectorType.SINK
-                        ? SinkReplay.subscribed(worker, queue)
+                        ? new SinkReplay(worker, queue)
                         : new SourceReplay(
-                                worker.worker().plugins(), queue, parts.sourceQueue(producer, settings, topics()))) {
+                                worker, queue, parts.sourceQueue(producer, settings, topics()), clock)) {
                     transact(producer, target);
                 }
             } catch (RequestRefusedException e) {
@@ -80,7 +89,7 @@ final class ReplayRun {
                 producer.close(Duration.ZERO);
             }
         }
-        return new DeadLetter.Replay(replayed, duplicates, remaining, failed, errors);
+        return new DeadLetter.Replay(replayed, duplicates, remaining, failed, errors, outdated);
     }
 
     private boolean hasWork() {
@@ -95,7 +104,7 @@ final class ReplayRun {
     private boolean isWanted(ConnectorQueue.Letter letter) {
         return ids.isEmpty()
                 ? letter.state() == DeadLetter.State.PENDING
-                : letter.state() != DeadLetter.State.REPLAYED && ids.contains(letter.id());
+                : !letter.state().isSettled() && ids.contains(letter.id());
     }
 
     private Map<String, Object> producerSettings() {
@@ -120,14 +129,21 @@ final class ReplayRun {
 
     private void transact(Producer<byte[], byte[]> producer, ReplayTarget target) {
         producer.initTransactions();
+        queue.read(ConnectorQueue.Start.at(ids), letter -> {
+            consider(letter, target);
+            return true;
+        });
+        target.readLaterRecords();
         producer.beginTransaction();
         try {
             queue.read(ConnectorQueue.Start.at(ids), letter -> {
-                if (isWanted(letter)) {
-                    records(letter, target).forEach(producer::send);
+                ReplayTarget.Candidate candidate = candidates.remove(letter.id());
+                if (candidate != null) {
+                    settle(letter, candidate, target.origin(letter), producer);
                 }
-                return true;
+                return !candidates.isEmpty();
             });
+            target.finish(producer);
             producer.flush();
             producer.commitTransaction();
         } catch (RuntimeException e) {
@@ -140,28 +156,52 @@ final class ReplayRun {
         }
     }
 
-    private List<ProducerRecord<byte[], byte[]>> records(ConnectorQueue.Letter letter, ReplayTarget target) {
-        UUID identity = target.identity(letter);
-        if (identity != null && delivered.contains(identity)) {
-            duplicates++;
-            return List.of(ReplayRecords.receipt(queue.replayTopic(), letter.key()));
-        }
-        if (replayed == limit) {
-            remaining++;
-            return List.of();
+    private void consider(ConnectorQueue.Letter letter, ReplayTarget target) {
+        if (!isWanted(letter) || candidates.size() == LETTERS_MAX) {
+            remaining += isWanted(letter) ? 1 : 0;
+            target.pass(letter);
+            return;
         }
         try {
-            List<ProducerRecord<byte[], byte[]>> records = target.records(letter);
-            replayed++;
-            if (identity != null) {
-                delivered.add(identity);
-            }
-            return records;
+            ReplayTarget.Candidate candidate = target.add(letter);
+            Optional.ofNullable(candidate.topic()).ifPresent(requireWrite);
+            candidates.put(letter.id(), candidate);
         } catch (DataException e) {
-            if (++failed <= ERRORS_MAX) {
-                errors.put(letter.id(), worker.worker().secrets().hide(String.valueOf(e.getMessage())));
+            fail(letter, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void settle(
+            ConnectorQueue.Letter letter,
+            ReplayTarget.Candidate candidate,
+            @Nullable UUID origin,
+            Producer<byte[], byte[]> producer) {
+        Age age = candidate.age();
+        String doubt = age.doubt();
+        if (origin != null && delivered.contains(origin)) {
+            duplicates++;
+            producer.send(ReplayRecords.receipt(queue.replayTopic(), letter.key()));
+        } else if (replayed == limit) {
+            remaining++;
+        } else if (age == Age.OUTDATED) {
+            outdated++;
+            producer.send(ReplayRecords.outdated(queue.replayTopic(), letter.key()));
+        } else if (doubt != null && ids.isEmpty()) {
+            fail(letter, doubt);
+        } else {
+            try {
+                candidate.send(letter, producer);
+                replayed++;
+                Optional.ofNullable(origin).ifPresent(delivered::add);
+            } catch (DataException e) {
+                fail(letter, String.valueOf(e.getMessage()));
             }
-            return List.of();
+        }
+    }
+
+    private void fail(ConnectorQueue.Letter letter, String reason) {
+        if (++failed <= ERRORS_MAX) {
+            errors.put(letter.id(), worker.worker().secrets().hide(reason));
         }
     }
 }

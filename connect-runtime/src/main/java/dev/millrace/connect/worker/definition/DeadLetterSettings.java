@@ -1,6 +1,8 @@
 package dev.millrace.connect.worker.definition;
 
+import jakarta.ws.rs.PUT;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -8,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
  * The dead letter settings of a connector.
@@ -17,7 +19,10 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
  * @param topic empty for no queue
  */
 public record DeadLetterSettings(
-        String topic, short replicas, boolean withContext, PutMode putMode, int consecutiveMax) {
+        String topic, short replicas, boolean withContext, PutMode putMode, int consecutiveMax, ReplayKey replayKey) {
+
+    public static final String REPLAY_KEY = "errors.deadletterqueue.replay.key";
+    public static final String REPLAY_TOPICS = "errors.deadletterqueue.replay.topics";
 
     private static final String PUT_MODE = "errors.deadletterqueue.put.mode";
     private static final String CONSECUTIVE_MAX = "errors.deadletterqueue.put.consecutive.max";
@@ -60,6 +65,28 @@ public record DeadLetterSettings(
                     Importance.LOW,
                     "The most records in a row that failed writes move to the queue.");
 
+    private static final ConfigDef REPLAY = new ConfigDef()
+            .define(
+                    REPLAY_KEY,
+                    ConfigDef.Type.STRING,
+                    "auto",
+                    ConfigDef.CaseInsensitiveValidString.in("auto", "record_key", "none"),
+                    Importance.LOW,
+                    "Whether a later record of a dead letter's key replaces it (record_key), or both are kept (none).")
+            .define(
+                    REPLAY_TOPICS,
+                    ConfigDef.Type.LIST,
+                    List.of(),
+                    Importance.LOW,
+                    "Topics that a source's dead letters may be replayed to, beside those that it has written or names.");
+
+    /** The identity by which a later record replaces a dead letter. */
+    public enum ReplayKey {
+        AUTO,
+        RECORD_KEY,
+        NONE
+    }
+
     public enum PutMode {
         AUTO,
         BUFFERED,
@@ -79,7 +106,8 @@ public record DeadLetterSettings(
                 kafkas.getShort(ConnectorDefinition.DLQ_COPIES),
                 kafkas.getBoolean(ConnectorDefinition.DLQ_CONTEXT),
                 PutMode.valueOf(put.getString(PUT_MODE).toUpperCase(Locale.ROOT)),
-                put.getInt(CONSECUTIVE_MAX));
+                put.getInt(CONSECUTIVE_MAX),
+ ReplayKey.valueOf(new AbstractConfig(REPLAY, own, false).getString(REPLAY_KEY).toUpperCase(Locale.ROOT)));
     }
 
     /** Returns the topics for which a source returns malformed input as ordinary records, as the CSV and social sources do. */
@@ -98,6 +126,11 @@ public record DeadLetterSettings(
         String prefix = sink ? "errors.deadletterqueue.put" : "errors.deadletterqueue";
         if (config.keySet().stream().anyMatch(key -> key.startsWith(prefix))) {
             (sink ? PUT : KAFKAS).configKeys().values().forEach(definition::define);
+        }
+        if (config.keySet().stream().anyMatch(key -> key.startsWith("errors.deadletterqueue.replay"))) {
+            REPLAY.configKeys().values().stream()
+                    .filter(key -> !(sink && key.name.equals(REPLAY_TOPICS)))
+                    .forEach(definition::define);
         }
     }
 }

@@ -2,16 +2,20 @@ package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Settings;
+import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.values.Translation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Writes records as documents of Elasticsearch indexes or data streams. */
 public class ElasticsearchSinkConnector extends SinkConnector {
@@ -71,4 +75,9 @@ public class ElasticsearchSinkConnector extends SinkConnector {
 
     @Override
     public void stop() {}
+
+    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
+        return new ChangeMaker(new ElasticsearchSinkConfig(translation.apply(settings)).documentRules())::identity;
+    }
 }

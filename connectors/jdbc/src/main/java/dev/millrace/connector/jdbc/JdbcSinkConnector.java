@@ -9,12 +9,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Writes records as rows of a database's tables. */
 public class JdbcSinkConnector extends SinkConnector {
@@ -79,5 +82,10 @@ public class JdbcSinkConnector extends SinkConnector {
     public boolean alterOffsets(Map<String, String> settings, Map<TopicPartition, Long> offsets) {
         Sink.alterOffsets(new JdbcSinkConfig(translation.apply(settings)), offsets);
         return true;
+    }
+
+    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
+        return new JdbcSinkConfig(translation.apply(settings)).rowIdentity();
     }
 }

@@ -9,11 +9,14 @@ import dev.millrace.connector.values.Translation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of tables or of a query as records. The tasks find their tables themselves, so a new one restarts none. */
 public class JdbcSourceConnector extends SourceConnector {
@@ -81,4 +84,9 @@ public class JdbcSourceConnector extends SourceConnector {
 
     @Override
     public void stop() {}
+
+    /** Tells Millrace's worker that a key names a row, so that it replays no outdated dead letter. */
+    public Function<SourceRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
+        return SourceRecord::key;
+    }
 }

@@ -33,7 +33,7 @@ public final class ThrowingSink extends TestSink {
 
         @Override
         public void put(Collection<SinkRecord> records) {
-            if (records.stream().map(SinkRecord::value).anyMatch(REFUSED::contains)) {
+            if (records.stream().map(record -> String.valueOf(record.value())).anyMatch(REFUSED::contains)) {
                 throw new IllegalArgumentException("refused with " + password);
             }
             WRITTEN.addAll(records);

@@ -2,8 +2,10 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.RowIdentity;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.TableNames;
 import dev.millrace.connector.jdbc.sink.row.Tables;
@@ -244,5 +246,11 @@ public final class JdbcSinkConfig {
         } catch (IllegalArgumentException e) {
             throw new SettingException(Settings.SCHEMALESS_FIELDS, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns the rows of records. The caller closes it. */
+    public RowIdentity rowIdentity() {
+        return new RowIdentity(
+                rules, () -> Database.connect(connection()), database -> new Tables(database, dialect(), tableRules()));
     }
 }

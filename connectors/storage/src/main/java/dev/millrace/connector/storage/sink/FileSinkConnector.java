@@ -7,9 +7,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.connect.sink.SinkConnector;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,5 +87,12 @@ public abstract class FileSinkConnector extends SinkConnector {
             });
         }
         return true;
+    }
+
+    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
+        try (SinkConfig config = format(settings).config()) {
+            return record -> config.isTable(record.originalTopic()) ? record.key() : null;
+        }
     }
 }

@@ -39,7 +39,7 @@ public final class DlqListCommand extends RestCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.flag("all", "Also lists replayed letters."))
+                .addOption(Command.flag("all", "Also lists replayed and outdated letters."))
                 .addOption(Command.valued("limit", "N", "Lists the last N letters. Default: 50."));
     }
 

@@ -1,9 +1,9 @@
 package dev.millrace.console.cluster.topics;
 
+import dev.millrace.connect.worker.InternalTopics;
 import dev.millrace.console.cluster.Orders;
 import dev.millrace.console.cluster.Sums;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,20 +31,15 @@ public record TopicSummary(
             .with("size", TopicSummary::sizeBytes)
             .with("rate", TopicSummary::recordsPerSecond);
 
-    /** Topics of brokers and registries, of workers under their usual names, of runs, and of streams applications. */
-    private static final Pattern INTERNAL = Pattern.compile(
-            "_.*|(connect|millrace-.+)-(configs|offsets|status)(-activity|-code|-history)?|millrace-.+-configs-.+"
-                    + "|.+-(changelog|repartition)");
-
     /** Returns a topic without figures. */
     public static TopicSummary named(String name) {
-        return new TopicSummary(name, isInternal(name), null, null, 0, 0, null, null, null);
+        return new TopicSummary(name, InternalTopics.hasUsualName(name), null, null, 0, 0, null, null, null);
     }
 
     static TopicSummary of(String name, List<PartitionState> partitions, @Nullable Double recordsPerSecond) {
         return new TopicSummary(
                 name,
-                isInternal(name),
+                InternalTopics.hasUsualName(name),
                 partitions.size(),
                 // A partition has more replicas while it moves.
                 partitions.stream()
@@ -61,9 +56,5 @@ public record TopicSummary(
                 Sums.of(partitions, PartitionState::records),
                 Sums.of(partitions, PartitionState::sizeBytes),
                 recordsPerSecond);
-    }
-
-    private static boolean isInternal(String name) {
-        return INTERNAL.matcher(name).matches();
     }
 }

@@ -5,7 +5,9 @@ import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
+import jakarta.ws.rs.DELETE;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -83,6 +85,19 @@ public final class ChangeMaker {
         }
         return new Change(
                 record, index, id, Action.INDEX, id == null ? null : version(record), rules.hasKey(record), null);
+    }
+
+    /** Returns the index and id of the document that a record replaces; null if it is only added, ignored or refused. */
+    public @Nullable Object identity(SinkRecord record) {
+        if (rules.versionHeader() != null && !rules.upserts()) {
+            return null; // The user's versions decide, not the order of the records.
+        }
+        try {
+            Change change = make(record);
+            return change == null || !change.replacesByKey() ? null : Arrays.asList(change.index(), change.id());
+        } catch (DocumentException e) {
+            return null; // The task reports it.
+        }
     }
 
     private @Nullable Change deletion(SinkRecord record) throws DocumentException {

@@ -103,13 +103,12 @@ final class Shapes {
                         asKey(typed(names.get(2), Schema.INT64_SCHEMA, SinkRecord::originalKafkaOffset)));
             case RECORD_KEY -> recordKey(record, table, value);
             case AUTO -> record.key() == null ? chosen(value, names, "value") : recordKey(record, table, value);
-            case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(table, value.keySet()) : names, "value");
+            case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(existing.apply(table), value.keySet()) : names, "value");
         };
     }
 
     /** Returns the fields for the table's primary key if the value has them, else all that it has. */
-    private List<String> keyFields(TableName wanted, Collection<String> names) {
-        Catalog.Table table = existing.apply(wanted);
+    static List<String> keyFields(Catalog.@Nullable Table table, Collection<String> names) {
         List<String> primaryKey = table == null ? List.of() : table.primaryKey();
         List<String> found = primaryKey.stream()
                 .flatMap(column -> Stream.ofNullable(Catalog.match(column, names)))

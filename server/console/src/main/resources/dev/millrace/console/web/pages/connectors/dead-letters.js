@@ -4,10 +4,10 @@ import {
 } from '../../ui/index.js';
 
 /** @typedef {{id: string, state: string, timestamp: number, origin: string | null, stage: string | null, error: string | null}} Letter */
-/** @typedef {{topic: string, counts: {PENDING: number, REPLAYED: number, UNCLAIMED: number}, letters: Letter[], unread?: number}} Listing */
+/** @typedef {{topic: string, counts: {PENDING: number, REPLAYED: number, OUTDATED?: number, UNCLAIMED: number}, letters: Letter[], unread?: number}} Listing */
 /** @typedef {string | {base64: string} | null} Bytes */
 /** @typedef {{letter: Letter, key: Bytes, value: Bytes, headers: {name: string, value: Bytes}[]}} Content */
-/** @typedef {{replayed: number, duplicates: number, remaining: number, failed: number, errors: Record<string, string>}} Replay */
+/** @typedef {{replayed: number, outdated: number, duplicates: number, remaining: number, failed: number, errors: Record<string, string>}} Replay */
 
 const LISTED_MAX = 1000;
 /** The offsets at the end of the queue that are read, unless the user asks for all. */
@@ -31,9 +31,10 @@ const COLUMNS = [
 ];
 
 /** @param {Replay} replay */
-function outcome({ replayed, duplicates, remaining, failed }) {
+function outcome({ replayed, outdated, duplicates, remaining, failed }) {
   return [
     `${format.count(replayed, 'letter')} replayed`,
+    outdated && `${format.number(outdated)} skipped as outdated`,
     duplicates && `${format.number(duplicates)} skipped as duplicates`,
     failed && `${format.number(failed)} failed and still in the queue`,
     remaining && `${format.number(remaining)} left for the next replay`,
@@ -53,7 +54,7 @@ function ReplayButton({ name, ids, label, title }) {
   return html`
     <${ActionButton} kind="primary" icon="send" label=${label} title=${title} confirm="Replay" run=${run} done=${outcome}
         command=${command('dlq replay', [name, ...ids])}>
-      <p>Each record is delivered once, with the present settings. It arrives after newer records, so an upsert can overwrite a newer row.</p>
+      <p>Each record is delivered once, with the present settings. A letter that a later record of its key has replaced is skipped as outdated.</p>
     <//>`;
 }
 
@@ -71,7 +72,7 @@ function LetterDialog({ name, id }) {
       ${letter.error ? html`<${Notice} tone="bad">${letter.error}<//>` : html`
         <${Notice}>The letter has no cause. Set <code>errors.deadletterqueue.context.headers.enable=true</code> to keep it.<//>`}
       <${Properties} items=${[['State', stateOf(letter)], ['Time', format.time(letter.timestamp)], ['Origin', letter.origin], ['Stage', letter.stage]]} />
-      ${letter.state !== 'REPLAYED' && html`
+      ${['PENDING', 'UNCLAIMED'].includes(letter.state) && html`
         <div><${ReplayButton} name=${name} ids=${[id]} label="Replay this letter" title="Replay letter ${id}?" /></div>`}
       ${part('Key', key)}${part('Value', value)}
       ${others.length > 0 && html`
@@ -110,6 +111,7 @@ function Queue({ name }) {
       <${Tiles}>
         <${Tile} label="Pending" value=${format.number(counts.PENDING)} tone=${counts.PENDING ? 'warn' : undefined} />
         <${Tile} label="Replayed" value=${format.number(counts.REPLAYED)} />
+        ${counts.OUTDATED && html`<${Tile} label="Outdated" value=${format.number(counts.OUTDATED)} hint="their keys have later records" />`}
         ${counts.UNCLAIMED > 0 && html`<${Tile} label="Unclaimed" value=${format.number(counts.UNCLAIMED)} hint="replayed one by one" />`}
       <//>
       <${LocalTable} label="Letters" columns=${COLUMNS} rows=${[...letters].reverse()} rowKey=${(/** @type {Letter} */ row) => row.id}

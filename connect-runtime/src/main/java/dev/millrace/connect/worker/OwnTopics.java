@@ -1,0 +1,58 @@
+package dev.millrace.connect.worker;
+
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Decides which topics are a connector's own. It trusts the connector's config and the worker's state, and no record. */
+public final class OwnTopics {
+
+    /** The settings in which sources usually list their topics. */
+    private static final List<String> OF_SOURCES =
+            List.of("topic", "topics", "kafka.topic", DeadLetterSettings.REPLAY_TOPICS);
+
+    private OwnTopics() {}
+
+    /** Selects the topics that a sink with this resolved config reads. */
+    public static Predicate<String> ofSink(Map<String, String> config) {
+        String regex = setting(config, ConnectorDefinition.TOPICS_REGEX);
+        return regex.isEmpty()
+                ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains
+                : Pattern.compile(regex).asMatchPredicate();
+    }
+
+    /**
+     * Selects the topics for the records of a source with this resolved config.
+     *
+     * @param used the topics that its tasks have written
+     */
+    public static Predicate<String> ofSource(Map<String, String> config, Set<String> used) {
+        String prefix = setting(config, "topic.prefix");
+        Set<String> named = namedBySource(config);
+        Set<String> ofState = Set.copyOf(List.of(
+                setting(config, ConnectorDefinition.DLQ_TOPIC),
+                setting(config, "offsets.storage.topic"),
+                setting(config, "schema.history.internal.kafka.topic")));
+        return topic -> !ofState.contains(topic)
+                && (used.contains(topic)
+                        || named.contains(topic)
+                        || (!prefix.isEmpty() && topic.startsWith(prefix) && !InternalTopics.hasUsualName(topic)));
+    }
+
+    /** Returns the topics that a source's config spells out. */
+    static Set<String> namedBySource(Map<String, String> config) {
+        return OF_SOURCES.stream()
+                .flatMap(name -> ConnectorDefinition.list(config.get(name)).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static String setting(Map<String, String> config, String name) {
+        return Objects.requireNonNullElse(config.get(name), "").trim();
+    }
+}
