@@ -245,8 +245,8 @@ public final class ConnectorsResource {
     @GET
     @Path("/{connector}/offsets")
     @Needs(HttpRole.LOOK)
-    public ConnectorOffsets offsets(@PathParam("connector") String connector) {
-        return worker.offsets(connector);
+    public ConnectorOffsets offsets(@PathParam("connector") String connector, @Context Caller caller) {
+        return CallerOffsets.of(caller.role(), worker, connector).read();
     }
 
     /** A message for the user. */
@@ -255,8 +255,8 @@ public final class ConnectorsResource {
     @PATCH
     @Path("/{connector}/offsets")
     @Needs(HttpRole.OPERATE)
-    public Message alterOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets offsets) {
-        return new Message(worker.alterOffsets(connector, offsets == null ? new ConnectorOffsets(List.of()) : offsets));
+    public Message alterOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets offsets, @Context Caller caller) {
+        return new Message(CallerOffsets.of(caller.role(), worker, connector).alter(offsets == null ? new ConnectorOffsets(List.of()) : offsets));
     }
 
     @DELETE

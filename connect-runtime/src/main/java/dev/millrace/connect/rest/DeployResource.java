@@ -1,6 +1,7 @@
 package dev.millrace.connect.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.deploy.ApplyReport;
@@ -11,6 +12,7 @@ import dev.millrace.connect.deploy.history.ConnectorHistory;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
 import dev.millrace.connect.deploy.history.Rollback.Options;
 import dev.millrace.connect.deploy.history.SavedOffsets;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Deployments;
@@ -22,6 +24,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +37,11 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @Consumes(MediaType.APPLICATION_JSON)
 public final class DeployResource {
+    private final ConnectWorker worker;
     private final Deployments deployments;
 
-    DeployResource(Deployments deployments) {
+    DeployResource(ConnectWorker worker, Deployments deployments) {
+        this.worker = worker;
         this.deployments = deployments;
     }
 
@@ -131,8 +136,8 @@ public final class DeployResource {
     @GET
     @Path("/connectors/{connector}/history")
     @Needs(HttpRole.LOOK)
-    public ConnectorHistory history(@PathParam("connector") String connector) {
-        return deployments.history(connector);
+    public ConnectorHistory history(@PathParam("connector") String connector, @Context Caller caller) {
+        return new CallerOffsets(caller.role(), worker, deployments, connector).history();
     }
 
     @POST
@@ -165,8 +170,8 @@ public final class DeployResource {
     @POST
     @Path("/connectors/{connector}/saved-offsets")
     @Needs(HttpRole.OPERATE)
-    public SavedOffsets saveOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets body) {
-        return deployments.saveOffsets(connector, required(required(body).offsets()));
+    public SavedOffsets saveOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets body, @Context Caller caller) {
+        return new CallerOffsets(caller.role(), worker, deployments, connector).save(required(required(body).offsets()));
     }
 
     @DELETE

@@ -12,7 +12,7 @@ final class DeployResources {
 
     static List<Object> of(ConnectWorker worker) {
         return List.of(
-                new DeployResource(new Deployments(worker, InstantSource.system())),
+                new DeployResource(worker, new Deployments(worker, InstantSource.system())),
                 new AnnotationsResource(new Annotations(worker)),
                 new CodeResource(worker));
     }

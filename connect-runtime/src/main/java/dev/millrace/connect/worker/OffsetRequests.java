@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 final class OffsetRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetRequests.class);
-    private static final String TOPIC = "kafka_topic";
+    private static final String TOPIC = ConnectorOffsets.TOPIC;
     private static final String PARTITION = "kafka_partition";
-    private static final String OFFSET = "kafka_offset";
+    private static final String OFFSET = ConnectorOffsets.OFFSET;
 
     private final WorkerStorage storage;
     private final ConnectorStorage stores;

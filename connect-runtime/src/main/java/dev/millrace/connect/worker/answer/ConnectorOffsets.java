@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConnectorOffsets(List<Entry> offsets) {
 
+    /** The field of a sink's partition that has its topic. */
+    public static final String TOPIC = "kafka_topic";
+
+    /** The only field of a sink's offset. */
+    public static final String OFFSET = "kafka_offset";
+
     /**
      * An offset.
      *

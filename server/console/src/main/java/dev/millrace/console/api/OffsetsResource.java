@@ -2,9 +2,12 @@ package dev.millrace.console.api;
 
 import static dev.millrace.console.offsets.OffsetEntry.offsetText;
 import static dev.millrace.console.offsets.OffsetEntry.partitionText;
+import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
@@ -25,9 +28,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,27 +83,29 @@ public final class OffsetsResource {
     public record Move(String partition, String from, String to, String effect) {}
 
     private final ConsoleContext context;
-    private final Snapshots<Listing> listings;
+    private final Map<HttpRole, Snapshots<Listing>> listings = new EnumMap<>(HttpRole.class);
 
     /** A second change would take the stop of the first one for the state to restore. */
     private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
     OffsetsResource(ConsoleContext context) {
         this.context = context;
-        listings = new Snapshots<>(name -> context.cluster().snapshot(() -> read(name)));
+        for (HttpRole role : HttpRole.values()) {
+ listings.put(role, new Snapshots<>(name -> context.cluster().snapshot(() -> read(role, name))));
+}
     }
 
     /** Returns null while the brokers have yet to answer. */
     @GET
     @Needs(HttpRole.LOOK)
-    public @Nullable Listing list(@QueryParam("name") @Nullable String name) {
-        return listings.get(Parameters.required("name", name), SharedCluster.deadline())
+    public @Nullable Listing list(@Context Caller caller, @QueryParam("name") @Nullable String name) {
+        return requireNonNull(listings.get(caller.role())).get(Parameters.required("name", name), SharedCluster.deadline())
                 .map(Snapshot.Taken::value)
                 .orElse(null);
     }
 
-    private Listing read(String name) {
-        Positions positions = offsets(name).read(null);
+    private Listing read(HttpRole role, String name) {
+        Positions positions = offsets(role, name).read(null);
         List<Row> rows = positions.rows().stream()
                 .map(row -> new Row(
                         partitionText(row.partition()),
@@ -112,10 +120,10 @@ public final class OffsetsResource {
 
     @POST
     @Needs(HttpRole.OPERATE)
-    public Outcome change(@Nullable Request body) throws InterruptedException {
+    public Outcome change(@Context Caller caller, @Nullable Request body) throws InterruptedException {
         Request request = Parameters.required("body", body);
         String name = Parameters.required("name", request.name());
-        WorkerOffsets offsets = offsets(name);
+        WorkerOffsets offsets = offsets(caller.role(), name);
         OffsetTarget target = target(request, offsets);
         var change = new OffsetChange(name, offsets);
         if (request.dryRun()) {
@@ -128,7 +136,7 @@ public final class OffsetsResource {
             return outcome(change.run(target));
         } finally {
             changing.remove(name);
-            listings.invalidate(name);
+            listings.values().forEach(shown -> shown.invalidate(name));
         }
     }
 
@@ -154,11 +162,11 @@ public final class OffsetsResource {
                 .map(move -> new Move(
                         partitionText(move.partition()), offsetText(move.from()), offsetText(move.to()), move.effect()))
                 .toList();
-        return new Outcome(moves, report.notes(), report.errors());
+        return new Outcome(moves, report.notes(), report.errors().stream().map(KnownSecrets.OF_PROCESS::hide).toList());
     }
 
-    private WorkerOffsets offsets(String name) {
+    private WorkerOffsets offsets(HttpRole role, String name) {
         ConnectWorker worker = context.worker();
-        return new WorkerOffsets(worker, new Deployments(worker, InstantSource.system()), name);
+        return new WorkerOffsets(role, worker, new Deployments(worker, InstantSource.system()), name);
     }
 }

@@ -1,7 +1,9 @@
 package dev.millrace.console.offsets;
 
+import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.rest.CallerOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -12,15 +14,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches a connector's offsets on the worker of this process. */
+/** Reaches a connector's offsets on the worker of this process, with the rights of a caller. */
 public final class WorkerOffsets implements OffsetAccess {
     private final ConnectWorker worker;
     private final Deployments deployments;
     private final String name;
+    private final CallerOffsets offsets;
     private final boolean sink;
 
     /** Refuses a missing connector and a job. */
-    public WorkerOffsets(ConnectWorker worker, Deployments deployments, String name) {
+    public WorkerOffsets(HttpRole role, ConnectWorker worker, Deployments deployments, String name) {
         worker.catchUp();
         if (JobConfig.isJob(worker.config(name))) {
             throw RequestRefusedException.badRequest(AbstractJobConnector.offsetsRefusal(name));
@@ -28,20 +31,21 @@ public final class WorkerOffsets implements OffsetAccess {
         this.worker = worker;
         this.deployments = deployments;
         this.name = name;
+        this.offsets = new CallerOffsets(role, worker, deployments, name);
         this.sink = worker.connector(name).type() == ConnectorType.SINK;
     }
 
     /** Returns the offsets before a change; for null, before the last one. */
     public OffsetTarget before(@Nullable Integer change) {
         return OffsetTarget.saved(
-                name, OffsetDocument.of(deployments.history(name).offsets()), change);
+                name, OffsetDocument.of(offsets.history().offsets()), change);
     }
 
     @Override
     public Positions read(@Nullable Long timeMs) {
         return Positions.of(
                 sink,
-                OffsetEntry.in(OffsetDocument.of(worker.offsets(name)), sink),
+                OffsetEntry.in(OffsetDocument.of(offsets.read()), sink),
                 sink ? deployments.partitions(name, timeMs) : null);
     }
 
@@ -66,8 +70,8 @@ public final class WorkerOffsets implements OffsetAccess {
     }
 
     @Override
-    public Integer save(List<OffsetEntry> offsets) {
-        return deployments.saveOffsets(name, ofWorker(offsets).offsets()).number();
+    public Integer save(List<OffsetEntry> entries) {
+        return offsets.save(ofWorker(entries).offsets()).number();
     }
 
     @Override
@@ -76,8 +80,8 @@ public final class WorkerOffsets implements OffsetAccess {
     }
 
     @Override
-    public String write(List<OffsetEntry> offsets) {
-        return worker.alterOffsets(name, ofWorker(offsets));
+    public String write(List<OffsetEntry> entries) {
+        return offsets.alter(ofWorker(entries));
     }
 
     @Override
