@@ -1,8 +1,10 @@
 package dev.millrace.schemas.registry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.schemas.registry.log.Entry;
 import dev.millrace.schemas.registry.log.InMemoryLog;
 import dev.millrace.schemas.registry.log.LogException;
 import dev.millrace.schemas.registry.model.Json;
@@ -405,6 +407,80 @@ class SchemaRegistryTest {
             registry = new SchemaRegistry(log);
 
             get("/schemas/ids/1/schema").is(V1);
+        }
+    }
+
+    @Nested
+    class After_a_takeover {
+
+        private static final String JSON_SCHEMA = "{'type':'object','properties':{'n':{'maximum':0.1}}}";
+        private static final String RULES = "{'domainRules':[{'name':'pii','type':'ENCRYPT','mode':'WRITEREAD'}]}";
+
+        private void given(String key, String value) {
+            log.append(new Entry(quoted(key).getBytes(UTF_8), quoted(value).getBytes(UTF_8)));
+        }
+
+        private void givenVersion(String subject, String schema, String fields) {
+            String key = "'subject':'" + subject + "','version':1";
+            given("{'keytype':'SCHEMA'," + key + ",'magic':1}", body(schema, key + "," + fields));
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"/subjects/j", "/subjects/j/versions", "/subjects/j?normalize=true"})
+        void a_json_schema_is_found_in_another_spelling(String path) {
+            givenVersion("j", JSON_SCHEMA, "'id':7,'schemaType':'JSON'");
+            String respelt = "{ 'properties': {'n': {'maximum': 0.10}},\n 'type': 'object' }";
+
+            call("POST", path, body(respelt, "'schemaType':'JSON'")).has("id", "7");
+        }
+
+        @Test
+        void another_json_schema_is_neither_found_nor_registered() {
+            givenVersion("j", JSON_SCHEMA, "'id':7,'schemaType':'JSON'");
+            String other = body(JSON_SCHEMA.replace("0.1", "0.10000000000000000001"), "'schemaType':'JSON'");
+
+            call("POST", "/subjects/j", other).isRefused(40403);
+            call("POST", "/subjects/j/versions", other).isRefused(42201);
+            call("POST", "/subjects/j", body("{", "'schemaType':'JSON'")).isRefused(42201);
+        }
+
+        @Test
+        void compiled_protobuf_is_refused_with_the_remedy_and_json_ignores_the_format() {
+            givenVersion("p", "message M {}", "'id':1,'schemaType':'PROTOBUF'");
+            givenVersion("j", JSON_SCHEMA, "'id':2,'schemaType':'JSON'");
+
+            Answer refusal = get("/schemas/ids/1?format=serialized").isRefused(42201);
+
+            assertThat(refusal.json().get("message").textValue()).contains("Protobuf compiler", "keep this client on");
+            get("/schemas/ids/2/schema?format=serialized").is(JSON_SCHEMA);
+        }
+
+        @Test
+        void a_subject_that_the_default_context_lacks_is_found_in_another() {
+            givenVersion("stock", V2, "'id':1");
+            givenVersion(":.eu:orders", V1, "'id':1");
+
+            get("/schemas/ids/1?subject=orders").has("subject", "':.eu:orders'");
+            get("/subjects/orders/versions/latest").has("subject", "':.eu:orders'");
+            call("POST", "/subjects/orders", body(V1)).has("subject", "':.eu:orders'");
+        }
+
+        @Test
+        void a_new_version_is_answered_with_the_rules_that_it_inherits() {
+            givenVersion("a", V1, "'id':1,'ruleSet':" + RULES);
+
+            register("a", V2).has("ruleSet", RULES);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"defaultRuleSet", "overrideRuleSet"})
+        void a_rule_of_the_config_refuses_a_known_schema_that_lacks_it(String setting) {
+            givenVersion("plain", V1, "'id':1");
+            givenVersion("ruled", V1, "'id':2,'ruleSet':" + RULES);
+            given("{'keytype':'CONFIG','magic':0}", "{'" + setting + "':" + RULES + "}");
+
+            register("plain", V1).isRefused(42205);
+            register("ruled", V1).has("id", "2");
         }
     }
 

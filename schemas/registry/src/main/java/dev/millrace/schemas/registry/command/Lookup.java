@@ -48,8 +48,9 @@ final class Lookup {
                 return asSent;
             }
         }
-        Definition canonical =
-                parser.parse(subject, request.definition(), normalize).definition();
+        Definition canonical = request.definition().isJson()
+                ? request.definition()
+                : parser.parse(subject, request.definition(), normalize).definition();
         return equal(subject, canonical, acceptable)
                 .or(() -> equivalent(subject, canonical, acceptable))
                 .or(() -> {
@@ -99,12 +100,12 @@ final class Lookup {
         return Optional.empty();
     }
 
-    /** A client may send a schema with its references written out, and without the version in its metadata. */
+    /** A client may send an Avro schema with its references written out, and without the version in its metadata. */
     private static boolean mayBeEquivalent(Definition sought, SchemaVersion version) {
         Definition stored = version.definition();
         Metadata metadata = sought.metadataOrEmpty();
-        return stored.isAvro()
-                && (sought.references().isEmpty()
+        return stored.type().equals(sought.type())
+                && ((sought.isAvro() && sought.references().isEmpty())
                         || Set.copyOf(sought.references()).equals(Set.copyOf(stored.references())))
                 && Objects.equals(sought.ruleSet(), stored.ruleSet())
                 && (metadata.version() == null || metadata.version().equals(String.valueOf(version.version())))

@@ -2,10 +2,12 @@ package dev.millrace.schemas.registry.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.millrace.schemas.registry.avro.AvroSchema;
 import dev.millrace.schemas.registry.error.ErrorCode;
 import dev.millrace.schemas.registry.error.RegistryException;
 import dev.millrace.schemas.registry.model.Definition;
+import dev.millrace.schemas.registry.model.Json;
 import dev.millrace.schemas.registry.model.Reference;
 import dev.millrace.schemas.registry.model.SchemaVersion;
 import dev.millrace.schemas.registry.model.Visibility;
@@ -35,6 +37,7 @@ final class Parser {
     private final Versions versions;
     private final TextCache<AvroSchema> schemas = new TextCache<>(PARSED_CHARS_MAX);
     private final TextCache<Fingerprint> fingerprints = new TextCache<>(FINGERPRINTED_CHARS_MAX);
+    private final TextCache<Fingerprint> jsonFingerprints = new TextCache<>(FINGERPRINTED_CHARS_MAX);
 
     Parser(Versions versions) {
         this.versions = versions;
@@ -45,7 +48,8 @@ final class Parser {
         if (!sent.isAvro()) {
             throw new RegistryException(
                     ErrorCode.INVALID_SCHEMA,
-                    "The schema type " + sent.type() + " is not supported: use AVRO, or another registry");
+                    "The schema type " + sent.type() + " is supported only for stored schemas, and none of the subject"
+                            + " has this text: use AVRO, or another registry");
         }
         if (sent.text().length() > SCHEMA_BYTES_MAX) {
             throw tooLarge();
@@ -83,10 +87,21 @@ final class Parser {
     }
 
     Fingerprint fingerprint(String subject, Definition definition) {
+        if (definition.isJson()) {
+            return jsonFingerprints.get(List.of(definition.text()), texts -> jsonFingerprint(texts.get(0)));
+        }
         return fingerprints.get(References.texts(versions, subject, definition, Visibility.ALL), texts -> {
             AvroSchema schema = schemas.get(texts, AvroSchema::parse);
             return new Fingerprint(UUID.nameUUIDFromBytes(schema.meaning().getBytes(UTF_8)), schema.steps());
         });
+    }
+
+    private static Fingerprint jsonFingerprint(String text) {
+        try {
+            return new Fingerprint(UUID.nameUUIDFromBytes(Json.canonical(text)), text.length());
+        } catch (JsonProcessingException e) {
+            throw new RegistryException(ErrorCode.INVALID_SCHEMA, "The schema is no valid JSON: correct it");
+        }
     }
 
     static RegistryException tooLarge() {

@@ -63,13 +63,21 @@ public final class Queries {
         return versions.of(subject, visibility);
     }
 
+    /** Returns a version. As in Confluent's registry, one that the default context lacks is sought in the others. */
     public SchemaVersion version(VersionKey key, Visibility visibility) {
-        return Guards.requireVersion(state, key, visibility);
+        return versions.namesakes(key.subject())
+                .flatMap(subject -> versions.get(new VersionKey(subject, key.version()), visibility).stream())
+                .findFirst()
+                .orElseGet(() -> Guards.requireVersion(state, key, visibility));
     }
 
     /** Returns the version of the request's subject that has its schema. */
     public SchemaVersion lookUp(SchemaRequest request, Visibility visibility) {
-        return lookup.find(request, version -> visibility.shows(version.deleted()))
+        return versions.namesakes(request.subject())
+                .filter(subject -> subject.equals(request.subject())
+                        || versions.newestFirst(subject).findAny().isPresent())
+                .flatMap(subject -> lookup.find(request.under(subject), version -> visibility.shows(version.deleted())).stream())
+                .findFirst()
                 .orElseThrow(() -> notUnder(request.subject(), visibility));
     }
 
@@ -114,7 +122,7 @@ public final class Queries {
 
     /** Returns the ids of the schemas that reference a version. */
     public List<Integer> referrers(VersionKey key, Visibility visibility) {
-        return versions.referrersOf(version(key, Visibility.ALL).key())
+        return versions.referrersOf(Guards.requireVersion(state, key, Visibility.ALL).key())
                 .filter(referrer -> visibility.shows(referrer.deleted()))
                 .map(SchemaVersion::id)
                 .distinct()
@@ -126,10 +134,16 @@ public final class Queries {
         return state.maxId();
     }
 
-    /** Returns the text of a version in one of Confluent's formats. Avro has only "resolved", and ignores the others. */
+    /** Returns the text of a version in one of Confluent's formats. Avro has only "resolved", and JSON Schema has none. */
     public String text(SchemaVersion version, String format) {
-        if (format.isBlank()) {
+        if (format.isBlank() || (version.definition().isJson() && !format.equalsIgnoreCase("logical"))) {
             return version.definition().text();
+        }
+        if (!version.definition().isAvro() && format.equalsIgnoreCase("serialized")) {
+            throw new RegistryException(
+                    ErrorCode.INVALID_SCHEMA,
+                    "The format 'serialized' needs a Protobuf compiler, which this registry lacks: keep this client on"
+                            + " Confluent's registry, or use one that takes the schema's text, such as Confluent's for Java");
         }
         if (!version.definition().isAvro() || format.equalsIgnoreCase("logical")) {
             throw new RegistryException(

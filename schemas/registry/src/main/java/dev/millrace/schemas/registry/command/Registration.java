@@ -46,6 +46,8 @@ public final class Registration {
     public Decision<SchemaVersion> register(SchemaRequest request, boolean force) {
         Optional<SchemaVersion> known = lookup.find(request, version -> satisfies(version, request));
         if (known.isPresent()) {
+            state.config(request.subject())
+                    .requireRulesIn(known.get().definition(), "The config of subject '" + request.subject() + "'");
             return new Decision<>(List.of(), known.get());
         }
         requirePermitted(request);

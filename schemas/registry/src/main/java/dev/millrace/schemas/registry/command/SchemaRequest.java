@@ -14,6 +14,10 @@ public record SchemaRequest(String subject, Definition definition, int id, int v
     public static final int ANY_ID = -1;
     public static final int ANY_VERSION = 0;
 
+    SchemaRequest under(String otherSubject) {
+        return new SchemaRequest(otherSubject, definition, id, version, normalize);
+    }
+
     boolean hasId() {
         return id >= 0;
     }

@@ -93,6 +93,17 @@ public record Config(ObjectNode settings) {
         }
     }
 
+    /** Refuses a known schema that lacks a rule of these settings. Confluent's registry would answer with a new version that has it. */
+    public void requireRulesIn(Definition known, String owner) {
+        JsonNode rules = known.ruleSet();
+        List<String> names = rules == null ? List.of() : rules.findValuesAsText("name");
+        for (String setting : List.of("defaultRuleSet", "overrideRuleSet")) {
+            if (!names.containsAll(settings.path(setting).findValuesAsText("name"))) {
+                throw unsupported(owner, setting);
+            }
+        }
+    }
+
     private static RegistryException unsupported(String owner, String name) {
         return new RegistryException(
                 ErrorCode.NOT_PERMITTED,

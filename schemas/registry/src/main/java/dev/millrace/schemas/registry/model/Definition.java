@@ -61,6 +61,10 @@ public record Definition(
         return type.equals(AVRO);
     }
 
+    public boolean isJson() {
+        return type.equals("JSON");
+    }
+
     public Metadata metadataOrEmpty() {
         return metadata == null ? Metadata.EMPTY : metadata;
     }

@@ -114,10 +114,14 @@ public final class Versions {
 
     /** Returns the versions with this id under a subject. A subject without a context is also sought in the other contexts. */
     public Stream<SchemaVersion> withIdUnder(String subject, int id) {
-        Stream<String> subjects = Subjects.context(subject).equals(Subjects.DEFAULT_CONTEXT)
+        return namesakes(subject).flatMap(name -> resolve(byId.get(new ContextId(Subjects.context(name), id), name)));
+    }
+
+    /** Returns a subject of the default context and then its name in each other context, or any other subject alone. */
+    public Stream<String> namesakes(String subject) {
+        return Subjects.context(subject).equals(Subjects.DEFAULT_CONTEXT)
                 ? contexts.stream().map(context -> context + subject)
                 : Stream.of(subject);
-        return subjects.flatMap(name -> resolve(byId.get(new ContextId(Subjects.context(name), id), name)));
     }
 
     public Stream<SchemaVersion> withGuid(UUID guid) {
