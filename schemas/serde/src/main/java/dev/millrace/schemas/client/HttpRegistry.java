@@ -30,12 +30,19 @@ final class HttpRegistry implements Registry {
 
     @Override
     public int register(String subject, String schema, boolean normalize) {
+        return registered(subject, schema, normalize).id();
+    }
+
+    @Override
+    public StoredSchema registered(String subject, String schema, boolean normalize) {
         Answer answer = transport.send(path(subject) + "/versions?normalize=" + normalize, body(schema));
-        JsonNode id = json(answer).path("id");
+        JsonNode json = json(answer);
+        JsonNode id = json.path("id");
         if (answer.status() != 200 || !id.isInt()) {
             throw refusal(answer, "the schema for subject " + subject);
         }
-        return id.intValue();
+        return new StoredSchema(
+                id.intValue(), StoredSchema.AVRO, schema, List.of(), subject, 0, Rule.listOf(json.path("ruleSet")));
     }
 
     @Override
@@ -51,8 +58,29 @@ final class HttpRegistry implements Registry {
 
     @Override
     public @Nullable StoredSchema byId(int id) {
+        return withId(id, "");
+    }
+
+    @Override
+    public @Nullable StoredSchema byId(int id, String subject) {
+        return withId(id, "?subject=" + RegistryRequests.encode(subject));
+    }
+
+    @Override
+    public List<String> contexts() {
+        // Other registries lack the route, and a login may lack the right to it.
+        Answer answer = transport.send("/contexts", null);
+        List<String> contexts = new ArrayList<>();
+        if (answer.status() == 200) {
+            json(answer).forEach(name -> contexts.add(":" + name.asText() + ":"));
+        }
+        contexts.remove(":.:");
+        return contexts;
+    }
+
+    private @Nullable StoredSchema withId(int id, String query) {
         // Damaged bytes may give a negative id, which a registry may take for a wrong request.
-        return id < 0 ? null : stored(transport.send("/schemas/ids/" + id, null), "schema " + id);
+        return id < 0 ? null : stored(transport.send("/schemas/ids/" + id + query, null), "schema " + id);
     }
 
     @Override
@@ -91,7 +119,10 @@ final class HttpRegistry implements Registry {
                 json.path("id").asInt(StoredSchema.NO_ID),
                 json.path("schemaType").asText(StoredSchema.AVRO),
                 json.path("schema").asText(),
-                references);
+                references,
+                json.path("subject").textValue(),
+                json.path("version").asInt(),
+                Rule.listOf(json.path("ruleSet")));
     }
 
     static RegistryRefusedException refusal(Answer answer, String request) {

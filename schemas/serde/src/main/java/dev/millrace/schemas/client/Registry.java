@@ -1,5 +1,6 @@
 package dev.millrace.schemas.client;
 
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,11 @@ public interface Registry {
     /** Adds an Avro schema to a subject, unless the subject has it, and returns its id. */
     int register(String subject, String schema, boolean normalize);
 
+    /** Registers a schema like {@link #register}, and returns it with the rules that it has got from its subject. */
+    default StoredSchema registered(String subject, String schema, boolean normalize) {
+        return new StoredSchema(register(subject, schema, normalize), StoredSchema.AVRO, schema, List.of());
+    }
+
     /** Returns the subject's version that equals an Avro schema. */
     @Nullable
     StoredSchema find(String subject, String schema, boolean normalize);
@@ -23,8 +29,23 @@ public interface Registry {
     @Nullable
     StoredSchema version(String subject, int version);
 
+    /** Returns the schema with an id in the default context. */
     @Nullable
     StoredSchema byId(int id);
+
+    /**
+     * Returns the schema with an id in a subject of any context, and else in the default context.
+     *
+     * @param subject may also be one of the {@link #contexts}, which is then searched alone
+     */
+    default @Nullable StoredSchema byId(int id, String subject) {
+        return byId(id);
+    }
+
+    /** Returns the prefixes of the contexts besides the default one, such as {@code :.eu:}. */
+    default List<String> contexts() {
+        return List.of();
+    }
 
     @Nullable
     StoredSchema byGuid(UUID guid);

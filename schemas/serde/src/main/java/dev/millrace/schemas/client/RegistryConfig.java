@@ -58,6 +58,7 @@ public class RegistryConfig extends AbstractConfig {
             "use.schema.guid", "",
             "use.latest.with.metadata", "",
             "rule.executors", "",
+            "validation.rules.execution", "DISABLED",
             "schema.reflection", "false",
             "latest.cache.ttl.sec", "-1",
             "context.name.strategy", "NullContextNameStrategy",

@@ -16,17 +16,17 @@ final class SchemaFetches {
 
     static final long MISS_KEPT_MS = 200;
 
-    private final BiFunction<String, Object, Schema> source;
+    private final BiFunction<String, SchemaName, Schema> source;
     private final LongSupplier clockMs;
-    private final TopicCache<Object, Misses> misses = new TopicCache<>((topic, name) -> new Misses());
+    private final TopicCache<SchemaName, Misses> misses = new TopicCache<>((topic, name) -> new Misses());
 
-    SchemaFetches(BiFunction<String, Object, Schema> source, LongSupplier clockMs) {
+    SchemaFetches(BiFunction<String, SchemaName, Schema> source, LongSupplier clockMs) {
         this.source = source;
         this.clockMs = clockMs;
     }
 
-    /** Returns the schema with an id or a GUID. */
-    Schema fetch(String topic, Object name) {
+    /** Returns the schema that a record names. */
+    Schema fetch(String topic, SchemaName name) {
         Misses ofName = misses.get(topic, name);
         ofName.throwIfRecent(clockMs.getAsLong());
         try {

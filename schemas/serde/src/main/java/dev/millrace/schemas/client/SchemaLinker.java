@@ -42,7 +42,11 @@ final class SchemaLinker {
     }
 
     private Schema parse(StoredSchema stored, String name) {
-        for (StoredSchema.Reference reference : stored.references()) {
+        for (StoredSchema.Reference written : stored.references()) {
+            // A subject without a context is in that of the schema which refers to it.
+            String subject = written.subject().replaceFirst("^:[.]:", "");
+            String context = StoredSchema.contextOf(subject).isEmpty() ? StoredSchema.contextOf(stored.subject()) : "";
+            var reference = new StoredSchema.Reference(context + subject, written.version());
             if (!seen.add(reference)) {
                 continue;
             }

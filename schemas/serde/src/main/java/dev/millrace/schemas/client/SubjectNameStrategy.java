@@ -30,12 +30,16 @@ enum SubjectNameStrategy {
         return PACKAGE + simpleName;
     }
 
+    boolean canName(Schema schema) {
+        return this == TOPIC || schema.getType() == Schema.Type.RECORD;
+    }
+
     String subject(String topic, boolean isKey, Schema schema) {
         String part = isKey ? "key" : "value";
         if (this == TOPIC) {
             return topic + "-" + part;
         }
-        if (schema.getType() != Schema.Type.RECORD) {
+        if (!canName(schema)) {
             throw new RegistryRefusedException(simpleName + " needs a record, and the " + part + " is of type "
                     + schema.getType().getName() + ": set " + part + ".subject.name.strategy to TopicNameStrategy");
         }

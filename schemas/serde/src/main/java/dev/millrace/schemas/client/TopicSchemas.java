@@ -1,6 +1,6 @@
 package dev.millrace.schemas.client;
 
-import java.util.UUID;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;
@@ -25,6 +25,8 @@ public final class TopicSchemas {
     private final Registry registry;
     private final boolean isKey;
     private final SubjectNameStrategy strategy;
+    private final ContextSearch search;
+    private final Rules rules;
     private final TopicCache<Schema, Writing> writings =
             new TopicCache<>((topic, own) -> naming(topic, () -> choose(topic, own)));
 
@@ -38,6 +40,8 @@ public final class TopicSchemas {
         this.isKey = isKey;
         String setting = isKey ? RegistryConfig.KEY_STRATEGY : RegistryConfig.VALUE_STRATEGY;
         this.strategy = SubjectNameStrategy.of(setting, config.getString(setting));
+        this.search = new ContextSearch(registry, part(), strategy);
+        this.rules = new Rules(config.originals());
     }
 
     /** Returns the id and schema for a record of the schema {@code own}. Registers it once, if the settings say so. */
@@ -45,8 +49,17 @@ public final class TopicSchemas {
         return writings.get(topic, own);
     }
 
-    /** Returns the schema that a record names by its id or GUID. The caller keeps the result. */
-    Schema writtenSchema(String topic, Object name) {
+    /** Returns the registry's entry for the schema that a record names, of any type. The caller keeps the result. */
+    public @Nullable StoredSchema find(String topic, SchemaName name) {
+        return search.find(topic, name);
+    }
+
+    public Rules rules() {
+        return rules;
+    }
+
+    /** Returns the schema that a record names. The caller keeps the result. */
+    Schema writtenSchema(String topic, SchemaName name) {
         return naming(topic, () -> fetch(topic, name));
     }
 
@@ -65,7 +78,10 @@ public final class TopicSchemas {
 
     /** Returns the latest version of the subject that a schema belongs to. Asks the registry each time. */
     public Schema latestSchema(String topic, Schema schema) {
-        return naming(topic, () -> latest(subject(topic, schema)).schema());
+        return naming(topic, () -> {
+            String subject = subject(topic, schema);
+            return SchemaLinker.link(registry, latest(subject), "subject " + subject);
+        });
     }
 
     /** Returns "key" or "value". */
@@ -88,39 +104,50 @@ public final class TopicSchemas {
         String subject = strategy.subject(topic, isKey, own);
         boolean normalize = config.getBoolean(RegistryConfig.NORMALIZE);
         if (config.getBoolean(RegistryConfig.AUTO_REGISTER)) {
-            return new Writing(registry.register(subject, own.toString(), normalize), own);
+            return writing(registry.registered(subject, own.toString(), normalize), own, "subject " + subject);
         }
         int id = config.getInt(RegistryConfig.USE_ID);
         if (id >= 0) {
-            Schema schema = required(registry.byId(id), "schema " + id, "correct " + RegistryConfig.USE_ID)
-                    .schema();
-            return checked(new Writing(id, schema), own, "schema " + id, RegistryConfig.ID_STRICT);
+            String name = "schema " + id;
+            StoredSchema stored = required(registry.byId(id, subject), name, "correct " + RegistryConfig.USE_ID);
+            rules.requireNone(stored, Rule.Use.WRITE, name);
+            return checked(new Writing(id, SchemaLinker.link(registry, stored, name)), own, name, RegistryConfig.ID_STRICT);
         }
         if (config.getBoolean(RegistryConfig.USE_LATEST)) {
+            String name = "subject " + subject;
+            StoredSchema stored = latest(subject);
             return checked(
-                    latest(subject), own, "the latest version of subject " + subject, RegistryConfig.LATEST_STRICT);
+                    writing(stored, SchemaLinker.link(registry, stored, name), name),
+                    own,
+                    "the latest version of " + name,
+                    RegistryConfig.LATEST_STRICT);
         }
         StoredSchema found = registry.find(subject, own.toString(), normalize);
         if (found == null) {
             throw new RegistryRefusedException("subject " + subject + " lacks the schema of the " + part()
                     + ": register it, or set auto.register.schemas or use.latest.version to true");
         }
-        return new Writing(found.id(), own);
+        return writing(found, own, "subject " + subject);
     }
 
-    private Writing latest(String subject) {
+    private Writing writing(StoredSchema stored, Schema schema, String name) {
+        rules.requireNone(stored, Rule.Use.WRITE, name);
+        return new Writing(stored.id(), schema);
+    }
+
+    private StoredSchema latest(String subject) {
         return required(
                 registry.version(subject, Registry.LATEST), "subject " + subject, "register an Avro schema for it");
     }
 
-    private Writing required(@Nullable StoredSchema stored, String name, String remedy) {
+    private static StoredSchema required(@Nullable StoredSchema stored, String name, String remedy) {
         if (stored == null) {
             throw new RegistryRefusedException("the registry lacks " + name + ": " + remedy);
         }
         if (!stored.type().equals(StoredSchema.AVRO)) {
             throw new RegistryRefusedException(name + " is of type " + stored.type() + ", not Avro: " + remedy);
         }
-        return new Writing(stored.id(), SchemaLinker.link(registry, stored, name));
+        return stored;
     }
 
     private Writing checked(Writing chosen, Schema own, String name, String strictSetting) {
@@ -141,21 +168,51 @@ public final class TopicSchemas {
         return chosen;
     }
 
-    private Schema fetch(String topic, Object name) {
-        StoredSchema stored = name instanceof UUID guid ? registry.byGuid(guid) : registry.byId((Integer) name);
+    private Schema fetch(String topic, SchemaName name) {
+        StoredSchema stored = find(topic, name);
         if (stored == null) {
             throw new BadRecordException(
                     topic,
-                    "the " + part() + " names schema " + name + ", which the registry lacks: set " + RegistryConfig.URL
+                    "the " + part() + " names " + name + ", which the registry lacks: set " + RegistryConfig.URL
                             + " to the registry that its writer used");
         }
         if (!stored.type().equals(StoredSchema.AVRO)) {
             throw new BadRecordException(
                     topic,
-                    "the " + part() + " names schema " + name + " of type " + stored.type()
+                    "the " + part() + " names " + name + " of type " + stored.type()
                             + ", not Avro: read it with a converter or deserializer for that type");
         }
-        return SchemaLinker.link(registry, stored, "schema " + name);
+        rules.requireNone(stored, Rule.Use.READ, name.toString());
+        Schema written = SchemaLinker.link(registry, stored, name.toString());
+        if (config.getBoolean(RegistryConfig.USE_LATEST) && strategy.canName(written)) {
+            requireNoMigration(subject(topic, written), stored, name);
+        }
+        return written;
+    }
+
+    /** A reader of the latest version would run its rules, and the migrations of each version after the written one. */
+    private void requireNoMigration(String subject, StoredSchema written, SchemaName name) {
+        StoredSchema latest = registry.version(subject, Registry.LATEST);
+        if (latest == null) {
+            return;
+        }
+        rules.requireNone(latest, Rule.Use.READ, "subject " + subject);
+        String qualified = Objects.requireNonNullElse(latest.subject(), subject);
+        int from = qualified.equals(written.subject()) ? written.version() : 0;
+        if (from > latest.version()) {
+            rules.requireNone(written, Rule.Use.DOWNGRADE, name.toString());
+        }
+        for (int version = latest.version(); version > from; version--) {
+            StoredSchema step = version == latest.version() ? latest : registry.version(qualified, version);
+            if (step == null) {
+                continue;
+            }
+            // An answer for a GUID, or from an older registry, has no version.
+            if (from == 0 && step.text().equals(written.text()) && step.rules().equals(written.rules())) {
+                return;
+            }
+            rules.requireNone(step, Rule.Use.UPGRADE, "version " + version + " of subject " + subject);
+        }
     }
 
     /** Adds the topic to the registry's errors. */

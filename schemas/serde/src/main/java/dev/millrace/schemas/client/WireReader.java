@@ -23,18 +23,19 @@ public final class WireReader<T> {
         T read(byte[] record, int offset);
     }
 
-    private record Use<T>(String topic, byte[] tag, PayloadReader<T> reader) {
+    private record Use<T>(String topic, byte[] tag, byte @Nullable [] origin, PayloadReader<T> reader) {
 
-        boolean matches(String otherTopic, byte[] tagged) {
+        boolean matches(String otherTopic, byte[] tagged, byte @Nullable [] otherOrigin) {
             return tagged.length >= tag.length
                     && Arrays.equals(tag, 0, tag.length, tagged, 0, tag.length)
-                    && topic.equals(otherTopic);
+                    && topic.equals(otherTopic)
+                    && Arrays.equals(origin, otherOrigin);
         }
     }
 
     private final String part;
     private final String header;
-    private final TopicCache<Object, PayloadReader<T>> readers;
+    private final TopicCache<SchemaName, PayloadReader<T>> readers;
 
     /** Most records have the topic and the schema of the one before. */
     private volatile @Nullable Use<T> last;
@@ -62,18 +63,22 @@ public final class WireReader<T> {
         byte[] headerTag = found == null ? null : found.value();
         byte[] tagged = headerTag != null ? headerTag : record;
         Use<T> use = last;
-        if (use == null || !use.matches(topic, tagged)) {
-            use = lookUp(topic, tagged, headerTag != null);
+        if (use == null || !use.matches(topic, tagged, SchemaName.origin(headers))) {
+            use = lookUp(topic, headers, tagged, headerTag != null);
         }
         return use.reader().read(record, headerTag != null ? 0 : use.tag().length);
     }
 
-    private Use<T> lookUp(String topic, byte[] tagged, boolean inHeader) {
+    private Use<T> lookUp(String topic, @Nullable Headers headers, byte[] tagged, boolean inHeader) {
         int tagLength = WireFormat.tagLength(tagged);
         if (tagLength == 0) {
             throw new BadRecordException(topic, untagged(tagged, inHeader));
         }
-        var use = new Use<T>(topic, Arrays.copyOf(tagged, tagLength), readers.get(topic, WireFormat.name(tagged)));
+        var use = new Use<T>(
+                topic,
+                Arrays.copyOf(tagged, tagLength),
+                SchemaName.origin(headers),
+                readers.get(topic, SchemaName.of(WireFormat.name(tagged), headers)));
         last = use;
         return use;
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class SchemaFetchesTest {
 
     private static final Schema LONG = Schema.create(Schema.Type.LONG);
+    private static final SchemaName SEVEN = new SchemaName(7, null);
 
     private final Map<Object, Schema> registry = new HashMap<>();
     private int requests;
@@ -29,9 +30,9 @@ class SchemaFetchesTest {
     @Test
     void a_schema_is_found_right_after_a_stray_record_has_named_it() {
         miss(1);
-        registry.put(7, LONG);
+        registry.put(SEVEN, LONG);
 
-        assertThat(fetches.fetch("t", 7)).isEqualTo(LONG);
+        assertThat(fetches.fetch("t", SEVEN)).isEqualTo(LONG);
     }
 
     @Test
@@ -44,15 +45,15 @@ class SchemaFetchesTest {
     @Test
     void a_schema_that_many_records_have_missed_is_found_a_moment_later() {
         miss(100);
-        registry.put(7, LONG);
+        registry.put(SEVEN, LONG);
         nowMs += SchemaFetches.MISS_KEPT_MS;
 
-        assertThat(fetches.fetch("t", 7)).isEqualTo(LONG);
+        assertThat(fetches.fetch("t", SEVEN)).isEqualTo(LONG);
     }
 
     private void miss(int records) {
         for (int i = 0; i < records; i++) {
-            assertThatThrownBy(() -> fetches.fetch("t", 7)).isInstanceOf(BadRecordException.class);
+            assertThatThrownBy(() -> fetches.fetch("t", SEVEN)).isInstanceOf(BadRecordException.class);
         }
     }
 }

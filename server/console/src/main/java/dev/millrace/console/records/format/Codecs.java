@@ -8,6 +8,8 @@ import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.RegistryRefusedException;
 import dev.millrace.schemas.client.RegistryUnavailableException;
+import dev.millrace.schemas.client.Rules;
+import dev.millrace.schemas.client.TopicSchemas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,11 @@ public final class Codecs implements AutoCloseable {
     public Codecs(Map<String, ?> registrySettings) {
         this.registrySettings = registrySettings;
         this.registry = registrySettings.isEmpty() ? null : new RegistryConfig(registrySettings).registry();
-        var types = new SchemaTypes(this::registry, Time.SYSTEM::hiResClockMs);
-        this.keys = new PayloadDecoder(Part.KEY, types, () -> avro(Part.KEY, Map.of()));
-        this.values = new PayloadDecoder(Part.VALUE, types, () -> avro(Part.VALUE, Map.of()));
+        var types = new SchemaTypes(this::schemas, Time.SYSTEM::hiResClockMs);
+        // A decoder shows a record as it is stored, and names the rule that it has not run.
+        Map<String, ?> asStored = Map.of(Rules.ALL_DISABLED, true);
+        this.keys = new PayloadDecoder(Part.KEY, types, () -> avro(Part.KEY, asStored));
+        this.values = new PayloadDecoder(Part.VALUE, types, () -> avro(Part.VALUE, asStored));
     }
 
     public RecordDecoder decoder(Format keyFormat, Format valueFormat) {
@@ -71,6 +75,11 @@ public final class Codecs implements AutoCloseable {
             throw new RegistryRefusedException("no schema registry is known: set " + RegistryConfig.URL);
         }
         return registry;
+    }
+
+    TopicSchemas schemas(Part part) {
+        Registry known = registry();
+        return new TopicSchemas(new RegistryConfig(registrySettings), known, part == Part.KEY);
     }
 
     Converter avro(Part part, Map<String, ?> further) {

@@ -3,6 +3,8 @@ package dev.millrace.console.records.format;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.millrace.connector.values.ValueException;
+import dev.millrace.schemas.client.Rule;
+import dev.millrace.schemas.client.SchemaName;
 import dev.millrace.schemas.client.StoredSchema;
 import dev.millrace.schemas.client.WireFormat;
 import java.util.Arrays;
@@ -100,7 +102,7 @@ final class PayloadDecoder {
         if (bytes.length != Long.BYTES) {
             return registered(topic, headers, bytes, Format.AUTO);
         }
-        SchemaTypes.Answer answer = types.of(id);
+        SchemaTypes.Answer answer = types.of(topic, part, SchemaName.of(id, headers));
         if (answer.outage() != null) {
             return scalar(bytes).because("the " + part + " may also be Avro, but " + answer.outage());
         }
@@ -124,26 +126,34 @@ final class PayloadDecoder {
         if (wanted == Format.JSON_SCHEMA) {
             return json(topic, headers, bytes, start, wanted);
         }
-        Object name = WireFormat.name(tag);
-        SchemaTypes.Answer answer = types.of(name);
+        SchemaName name = SchemaName.of(WireFormat.name(tag), headers);
+        SchemaTypes.Answer answer = types.of(topic, part, name);
         String type = answer.type();
+        Rule rule = answer.rule();
+        if (rule != null && rule.encodes()) {
+            throw new ValueException("is encoded by the " + rule + " of " + name + ", and Millrace runs no rules");
+        }
         if (StoredSchema.AVRO.equals(type)) {
-            return avro(topic, headers, bytes, start, name);
+            return asStored(avro(topic, headers, bytes, start, name), rule);
         }
         if (wanted == Format.AUTO && (type == null ? Guess.mayBeJson(bytes, start) : type.equals("JSON"))) {
-            return json(topic, headers, bytes, start, Format.JSON_SCHEMA);
+            return asStored(json(topic, headers, bytes, start, Format.JSON_SCHEMA), rule);
         }
         String cause = answer.outage() != null
                 ? "but " + answer.outage()
                 : type == null ? "which the registry lacks" : "which is of type " + type + ", not Avro";
-        throw new ValueException("names schema " + name + ", " + cause);
+        throw new ValueException("names " + name + ", " + cause);
     }
 
-    private Decoded avro(String topic, Headers headers, byte[] bytes, int start, Object name) {
+    private Decoded asStored(Decoded decoded, @Nullable Rule rule) {
+        return rule == null ? decoded : decoded.because("the " + part + " is shown as stored, without the " + rule);
+    }
+
+    private Decoded avro(String topic, Headers headers, byte[] bytes, int start, SchemaName name) {
         try {
             return new Decoded(Format.AVRO, avro().toConnectData(topic, headers, bytes), bytes, start, null);
         } catch (RetriableException e) {
-            types.onOutage(name, withoutTopic(topic, e));
+            types.onOutage(topic, part, name, withoutTopic(topic, e));
             throw e;
         }
     }

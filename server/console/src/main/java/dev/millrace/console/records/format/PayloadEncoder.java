@@ -9,11 +9,15 @@ import dev.millrace.connector.values.ValueException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryRefusedException;
 import dev.millrace.schemas.client.RegistryUnavailableException;
+import dev.millrace.schemas.client.Rule;
 import dev.millrace.schemas.client.StoredSchema;
 import dev.millrace.schemas.client.WireFormat;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.DataException;
@@ -31,6 +35,7 @@ final class PayloadEncoder {
     private final Consumer<RegistryUnavailableException> onOutage;
     private final JsonConverter envelopes;
     private final Map<Integer, AvroEncoder> avroEncoders = new HashMap<>();
+    private final Set<Integer> writableIds = new HashSet<>();
     private boolean askedForLatest;
     private @Nullable StoredSchema latest;
     private @Nullable Format ofSubject;
@@ -101,14 +106,28 @@ final class PayloadEncoder {
     private int schemaId(Payload payload, String type) {
         StoredSchema schema = latest();
         if (schema == null && payload.schemaId() != null) {
-            return payload.schemaId();
+            int id = payload.schemaId();
+            return withoutRules(id, () -> codecs.registry().byId(id, subject()));
         }
         if (schema == null || !schema.type().equals(type)) {
             throw RequestRefusedException.badRequest("subject " + subject()
                     + (schema == null ? " does not exist" : " is of type " + schema.type())
                     + ": register a schema of type " + type + " for it, or send the " + part + " in another format");
         }
-        return schema.id();
+        return withoutRules(schema.id(), () -> schema);
+    }
+
+    /** Returns the id, unless its schema has a rule for writers. Asks once for each id. */
+    private int withoutRules(int id, Supplier<@Nullable StoredSchema> lookUp) {
+        StoredSchema schema = writableIds.contains(id) ? null : lookUp.get();
+        if (schema != null) {
+            codecs.schemas(part).rules().needed(schema, Rule.Use.WRITE).ifPresent(rule -> {
+                throw RequestRefusedException.badRequest("schema " + id + " has the " + rule
+                        + ", and Millrace runs no rules: send the " + part + " with Confluent's client");
+            });
+        }
+        writableIds.add(id);
+        return id;
     }
 
     private @Nullable StoredSchema latest() {

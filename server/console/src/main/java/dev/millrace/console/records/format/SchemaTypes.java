@@ -1,14 +1,15 @@
 package dev.millrace.console.records.format;
 
-import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryRefusedException;
 import dev.millrace.schemas.client.RegistryUnavailableException;
+import dev.millrace.schemas.client.Rule;
+import dev.millrace.schemas.client.SchemaName;
 import dev.millrace.schemas.client.StoredSchema;
+import dev.millrace.schemas.client.TopicSchemas;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,22 +26,25 @@ final class SchemaTypes {
      *
      * @param type null if the schema is unknown
      * @param outage why the registry could not be asked; null if it has answered
+     * @param rule one that readers would have to run
      */
-    record Answer(@Nullable String type, @Nullable String outage, long untilMs) {}
+    record Answer(@Nullable String type, @Nullable String outage, @Nullable Rule rule, long untilMs) {}
 
-    private final Supplier<Registry> registry;
+    private record Key(String topic, Part part, SchemaName name) {}
+
+    private final Function<Part, TopicSchemas> schemas;
     private final LongSupplier clockMs;
-    private final Map<Object, Answer> answers = new ConcurrentHashMap<>();
+    private final Map<Key, Answer> answers = new ConcurrentHashMap<>();
     private volatile @Nullable Answer lastOutage;
 
-    SchemaTypes(Supplier<Registry> registry, LongSupplier clockMs) {
-        this.registry = registry;
+    SchemaTypes(Function<Part, TopicSchemas> schemas, LongSupplier clockMs) {
+        this.schemas = schemas;
         this.clockMs = clockMs;
     }
 
-    /** Returns the answer for an id or a GUID. */
-    Answer of(Object name) {
-        Answer known = answers.get(name);
+    Answer of(String topic, Part part, SchemaName name) {
+        Key key = new Key(topic, part, name);
+        Answer known = answers.get(key);
         if (known != null && (known.type() != null || isValid(known))) {
             return known;
         }
@@ -49,24 +53,27 @@ final class SchemaTypes {
             return outage;
         }
         try {
-            StoredSchema stored = name instanceof UUID guid
-                    ? registry.get().byGuid(guid)
-                    : registry.get().byId((Integer) name);
-            var answer = new Answer(stored == null ? null : stored.type(), null, clockMs.getAsLong() + FAILURE_KEPT_MS);
+            TopicSchemas ofPart = schemas.apply(part);
+            StoredSchema stored = ofPart.find(topic, name);
+            var answer = new Answer(
+                    stored == null ? null : stored.type(),
+                    null,
+                    stored == null ? null : ofPart.rules().needed(stored, Rule.Use.READ).orElse(null),
+                    clockMs.getAsLong() + FAILURE_KEPT_MS);
             if (answers.size() >= ENTRIES_MAX) {
                 answers.clear();
             }
-            answers.put(name, answer);
+            answers.put(key, answer);
             return answer;
         } catch (RegistryUnavailableException | RegistryRefusedException e) {
-            return onOutage(name, String.valueOf(e.getMessage()));
+            return onOutage(topic, part, name, String.valueOf(e.getMessage()));
         }
     }
 
     /** Notes that the registry has failed a request for a schema. */
-    Answer onOutage(Object name, String reason) {
-        var outage = new Answer(null, reason, clockMs.getAsLong() + FAILURE_KEPT_MS);
-        answers.remove(name);
+    Answer onOutage(String topic, Part part, SchemaName name, String reason) {
+        var outage = new Answer(null, reason, null, clockMs.getAsLong() + FAILURE_KEPT_MS);
+        answers.remove(new Key(topic, part, name));
         lastOutage = outage;
         return outage;
     }

@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.millrace.console.records.read.RecordFilter;
 import dev.millrace.schemas.client.MemoryRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +155,42 @@ class CodecsTest {
                 .isTrue();
         assertThat(matches("4", null, record(text("42"), null))).isFalse();
         assertThat(matches("null", null, record(null, null))).isFalse();
+    }
+
+    @Test
+    void takes_the_context_of_each_topic_and_names_or_refuses_a_rule() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String answer = exchange.getRequestURI().toString().contains("events") ? """
+                    {"id":1,"subject":"events-value","schemaType":"JSON","schema":"{}",
+                     "ruleSet":{"domainRules":[{"name":"check","type":"CEL","mode":"WRITE"}]}}""" : """
+                    {"id":1,"subject":":.eu:people-value","schema":"\\"string\\"",
+                     "ruleSet":{"domainRules":[{"name":"pii","type":"ENCRYPT","mode":"WRITEREAD"}]}}""";
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(text(answer));
+            exchange.close();
+        });
+        server.start();
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        try (var codecs = new Codecs(Map.of("schema.registry.url", url))) {
+            RecordDecoder decoder = codecs.decoder(Format.AUTO, Format.AUTO);
+            Payload event = decoder.show(new ConsumerRecord<>("events", 0, 0, null, hex("00000000017b7d")))
+                    .value();
+            Payload person = decoder.show(new ConsumerRecord<>("people", 0, 0, null, hex("00000000010278")))
+                    .value();
+
+            assertThat(event.format()).isEqualTo(Format.JSON_SCHEMA);
+            assertThat(event.error()).isNull();
+            assertThat(person.text()).isEqualTo("\"x\"");
+            assertThat(person.error()).isEqualTo("the value is shown as stored, without the rule pii (ENCRYPT)");
+            for (String topic : List.of("events", "people")) {
+                var draft = new Draft(null, Payload.of(Format.AUTO, "\"x\""), List.of(), null, null);
+                assertThatThrownBy(() -> codecs.encoder(topic).encode(draft))
+                        .hasMessageContaining("Millrace runs no rules");
+            }
+        } finally {
+            server.stop(0);
+        }
     }
 
     private static void assertRoundTrip(byte[] bytes, String format, String text) {
