@@ -59,6 +59,18 @@ class GeneratedSchemaTest {
     class Of_a_file {
 
         @Test
+        void leaves_the_point_of_a_thousand_after_the_first_rows_to_the_settings() throws IOException {
+            write("a.csv", "n\n" + "7\n".repeat(10_001) + "1.000\n");
+
+            assertThatThrownBy(() -> read())
+                    .hasMessageContaining("a.csv:10003: malformed row")
+                    .hasMessageContaining("may separate thousands or a fraction");
+            assertThat(values(read("csv.decimal.char", ",", "csv.thousands.char", ".", "csv.separator.char", ";")))
+                    .last()
+                    .isEqualTo(List.of(1000L));
+        }
+
+        @Test
         void has_the_types_of_its_columns() throws IOException {
             write("a.csv", "id,zip,at,ok,note\n1,01067,2024-03-01 10:00,true,\n2,10115,,,x\n");
             List<SourceRecord> records = read();

@@ -80,7 +80,7 @@ final class FieldSettings {
         if (found == null) {
             return new FieldSpec(column, column, FieldType.STRING, nullsByDefault, null, "", nullsByDefault);
         }
-        FieldType type = found.fieldType(column, times.zone(), numberSymbols(""));
+        FieldType type = found.fieldType(column, times.zone(), numberSymbols(""), setsNumberFormat());
         return new FieldSpec(
                 column, column, type, nullsByDefault || isNullWhenEmpty(column, type), null, "", nullsByDefault);
     }
@@ -98,7 +98,11 @@ final class FieldSettings {
         boolean hasType = given.containsKey(prefix + "type") || given.containsKey(prefix + "format");
         FieldType type = found == null || hasType
                 ? type(prefix, settings.getString(prefix + "type"))
-                : found.fieldType(settingsName, times.zone(), numberSymbols(prefix));
+                : found.fieldType(
+                        settingsName,
+                        times.zone(),
+                        numberSymbols(prefix),
+                        setsNumberFormat(column == null ? name : column));
         FieldSpec spec = new FieldSpec(
                 name,
                 column == null ? name : column,

@@ -7,11 +7,14 @@ import dev.millrace.connector.values.Numbers;
 import dev.millrace.connector.values.ValueException;
 import java.math.BigDecimal;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A type that was found in the first rows of a column. Its values are read with more care than those of a declared type: a
- * number that would lose digits or leading zeros is malformed, and so is a date with a time of day.
+ * value that may mean something else is malformed, such as 007 or a date with a time of day. One that is only spelt in a way that
+ * would have given the column another type is {@link Inexact}.
  *
  * @param name of a {@link FieldType}
  * @param format of times; null for other types, and for iso-8601
@@ -30,6 +33,13 @@ public record FoundType(String name, @Nullable String format) {
     /** Doubles keep each number of so many digits apart. */
     static final int DOUBLE_DIGITS = 15;
 
+    private static final int DATE_LENGTH = "2024-01-31".length();
+
+    private static final Pattern THOUSANDS = Pattern.compile("[-\u2212]?[1-9][0-9]{0,2}[.]000");
+
+    /** As in {@link NumberSearch}, an exponent needs a point or a sign: 12E5 could be a code. */
+    private static final Pattern CODE = Pattern.compile("-?[0-9]+[eE][0-9]+");
+
     /** Parses the result of {@link #toString}. */
     public static FoundType parse(String text) {
         int blank = text.indexOf(' ');
@@ -38,16 +48,20 @@ public record FoundType(String name, @Nullable String format) {
                 : new FoundType(text.substring(0, blank), text.substring(blank + 1));
     }
 
-    /** Returns the type for a field. */
-    public FieldType fieldType(String field, ZoneId zone, NumberSymbols symbols) {
+    /**
+     * Returns the type for a field.
+     *
+     * @param symbolsAreSet whether the settings have chosen the symbols, so that the meaning of a point is known
+     */
+    public FieldType fieldType(String field, ZoneId zone, NumberSymbols symbols, boolean symbolsAreSet) {
         TimeFormat time =
                 FieldType.needsFormat(name) ? TimeFormat.of(format == null ? TimeFormat.ISO_8601 : format, zone) : null;
         FieldType type = FieldType.of(name, time, symbols);
         if (equals(TEXT)) {
             return type;
         }
-        boolean isFloat = equals(FRACTION);
-        boolean isNumber = isFloat || equals(WHOLE) || name.startsWith(DECIMAL.name);
+        boolean isWhole = equals(WHOLE);
+        boolean isNumber = isWhole || equals(FRACTION) || name.startsWith(DECIMAL.name);
         return new FieldType(type.name(), type.builder(), (schema, text) -> {
             Object value;
             try {
@@ -56,17 +70,64 @@ public record FoundType(String name, @Nullable String format) {
                 throw unfit(
                         e.reason(), field, isNumber && new NumberSearch(symbols).add(text) ? DECIMAL.name : TEXT.name);
             }
-            if (isNumber && Numbers.notFinite(text) == null) {
-                String plain = symbols.plain(text);
-                if (hasPrefix(plain) || (isFloat && !isDouble(plain))) {
-                    throw unfit("would lose digits as " + name, field, hasPrefix(plain) ? TEXT.name : DECIMAL.name);
-                }
+            if (isWhole
+                    && !symbolsAreSet
+                    && text.endsWith(".000")
+                    && THOUSANDS.matcher(text).matches()) {
+                throw new MalformedRowException("has a point that may separate thousands or a fraction, unlike the first"
+                        + " rows (set csv.decimal.char=, and csv.thousands.char=. or csv.decimal.char=.)");
             }
-            if (value instanceof Inexact && name.equals("date")) {
-                throw unfit("would lose its time of day as " + name, field, "timestamp");
+            if (isNumber) {
+                return Numbers.notFinite(text) == null ? checkedNumber(value, symbols.plain(text), field) : value;
             }
-            return value;
+            if (time != null) {
+                return checkedTime(value, text, time, field);
+            }
+            return isBoolean(text) ? value : respelt(value, "other words than true and false");
         });
+    }
+
+    private Object checkedNumber(Object value, String plain, String field) throws MalformedRowException {
+        if (hasPrefix(plain) || (equals(FRACTION) && !isDouble(plain))) {
+            throw unfit("would lose digits as " + name, field, hasPrefix(plain) ? TEXT.name : DECIMAL.name);
+        }
+        if (NumberCells.hasExponent(plain) && CODE.matcher(plain).matches()) {
+            throw unfit("may be a code, and would change as " + name, field, TEXT.name);
+        }
+        int point = plain.indexOf('.');
+        if (point < 0) {
+            return value;
+        }
+        if (!hasDigitAt(plain, point - 1) || !hasDigitAt(plain, point + 1)) {
+            return respelt(value, "a point without a digit on each side");
+        }
+        return equals(WHOLE) ? respelt(value, "zeros after a point") : value;
+    }
+
+    private Object checkedTime(Object value, String text, TimeFormat time, String field) throws MalformedRowException {
+        if (name.equals("date") && (value instanceof Inexact || hasOffset(text, time))) {
+            throw unfit("would lose its time of day as " + name, field, "timestamp");
+        }
+        return format != null || value instanceof Inexact || TimeSearch.beginsWithYear(text)
+                ? value
+                : respelt(value, "times that don't begin with a year of four digits and a separator");
+    }
+
+    private static boolean hasOffset(String text, TimeFormat time) throws MalformedRowException {
+        ZoneId zone = text.length() > DATE_LENGTH ? time.read(text).zone() : null;
+        return zone != null && !zone.normalized().equals(ZoneOffset.UTC);
+    }
+
+    private Inexact respelt(Object value, String spelling) {
+        return new Inexact(value, "has " + spelling + ", unlike its first rows, and is read as " + name, TEXT.name);
+    }
+
+    static boolean isBoolean(String text) {
+        return text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false");
+    }
+
+    private static boolean hasDigitAt(String text, int index) {
+        return index >= 0 && index < text.length() && isDigit(text.charAt(index));
     }
 
     private static MalformedRowException unfit(String reason, String field, String wider) {

@@ -104,7 +104,7 @@ final class TimeSearch {
     }
 
     /** Dates contain a separator. Without one they could be any number. */
-    private static boolean beginsWithYear(String text) {
+    static boolean beginsWithYear(String text) {
         int digits = 0;
         while (digits < text.length() && FoundType.isDigit(text.charAt(digits))) {
             digits++;

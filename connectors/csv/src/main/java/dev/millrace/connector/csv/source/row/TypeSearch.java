@@ -77,7 +77,7 @@ public final class TypeSearch {
             return;
         }
         length = ++count == 1 || length == text.length() ? text.length() : 0;
-        areBooleans = areBooleans && (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
+        areBooleans = areBooleans && FoundType.isBoolean(text);
         areNumbers = areNumbers && numbers.add(text);
         if (areBooleans || areNumbers) {
             areTimes = false;

@@ -106,9 +106,11 @@ class TypeSearchTest {
 
     @Test
     void makes_types_that_refuse_what_they_would_change() throws MalformedRowException {
-        FieldType whole = FoundType.WHOLE.fieldType("id", ZoneOffset.UTC, NumberSymbols.PLAIN);
+        FieldType whole = FoundType.WHOLE.fieldType("id", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
         assertThat(whole.value(whole.schema(false), "12")).isEqualTo(12L);
-        assertThat(whole.value(whole.schema(false), "12.0")).isEqualTo(12L);
+        assertThat(whole.value(whole.schema(false), "12.0"))
+                .isInstanceOfSatisfying(
+                        Inexact.class, inexact -> assertThat(inexact.value()).isEqualTo(12L));
         assertThatThrownBy(() -> whole.value(whole.schema(false), "007"))
                 .hasMessage(
                         "would lose digits as int64, the type of the first rows (field.id.type=string would hold it)");
@@ -116,6 +118,41 @@ class TypeSearchTest {
                 .hasMessage("is no int64, the type of the first rows (field.id.type=string would hold it)");
         assertThatThrownBy(() -> whole.value(whole.schema(false), "1.5"))
                 .hasMessage("is no int64, the type of the first rows (field.id.type=decimal would hold it)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            int64        ; same      ; 12|-3
+            int64        ; warned    ; 1.0|1.00|1234.000|0.000|1.
+            int64        ; malformed ; 1.000|-12.000|1.000.000|1,000|1 000|1.500|1e3|007|+5|0x1F|5%
+            float64      ; same      ; 1|1.000|1.5e3|1e-05|NaN
+            float64      ; warned    ; .5|-.5|5.
+            float64      ; malformed ; 1e3|12E5|007|00.5|+5|1,000|1.5d|0.12345678901234567890
+            decimal      ; same      ; 1|1.000|1.5e3
+            decimal      ; warned    ; .5|5.
+            decimal      ; malformed ; 1e3|007|+5|1,000
+            decimal(2)   ; malformed ; 12E5|0.125|007
+            boolean      ; same      ; true|FALSE
+            boolean      ; warned    ; 1|0|no|t|off
+            boolean      ; malformed ; 2|maybe
+            date         ; same      ; 2024-01-31|2024-01-31T00:00:00Z
+            date         ; malformed ; 2024-01-31T10:00|2024-01-31T00:00:00+05:00|31/1/2024
+            date d/M/yyyy; malformed ; 1/31/2024|31/1/24|2024-01-31
+            timestamp    ; same      ; 2024-01-31|2024-01-31T10:00:00.123+05:00
+            timestamp    ; warned    ; 2024-01-31T10:00:00.123456
+            timestamp(6) ; warned    ; infinity
+            """)
+    void says_so_if_a_later_value_would_be_another_in_the_first_rows(String found, String outcome, String values) {
+        FieldType type = FoundType.parse(found).fieldType("c", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
+        for (String text : values.split("\\|")) {
+            String result;
+            try {
+                result = type.value(type.schema(false), text) instanceof Inexact ? "warned" : "same";
+            } catch (MalformedRowException e) {
+                result = "malformed";
+            }
+            assertThat(result).as(text).isEqualTo(outcome);
+        }
     }
 
     @ParameterizedTest
