@@ -71,6 +71,11 @@ public record Progress(Graph graph, WorkerProgress worker) {
         return ofJob(connector, JobFigures::processed);
     }
 
+    /** Returns the records that a job has dropped because an earlier run has closed their windows. */
+    public long droppedAfterEnd(String connector) {
+        return ofJob(connector, figures -> figures.dropped().afterEnd());
+    }
+
     /** Returns the members that the worker has in the group of a sink or job. */
     public long members(Subscriber part) {
         String connector = graph.connector(part);

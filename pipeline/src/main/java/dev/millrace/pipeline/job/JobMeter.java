@@ -31,19 +31,21 @@ final class JobMeter {
         Set<String> missing = application.missingInputTopics();
         Phase phase = phase(metrics, missing);
         Optional<Engine> engine = application.engine();
+        long afterEnd = engine.map(Engine::droppedAfterEnd).orElse(0L);
         return new JobFigures(
                 phase,
                 List.copyOf(missing),
                 engine.map(Engine::inputRecords).orElse(0L),
                 engine.map(Engine::outputRecords).orElse(0L),
                 metrics.processed(),
-                new JobFigures.Dropped(metrics.droppedLate(), metrics.droppedUnmatched(), metrics.droppedInvalid()),
+                new JobFigures.Dropped(
+                        metrics.droppedLate(), metrics.droppedUnmatched(), metrics.droppedInvalid(), afterEnd),
                 metrics.failed(),
                 namesCauses ? null : engine.map(JobMeter::dropped).orElse(0L),
                 phase == Phase.PROCESSING ? lag(threads) : null,
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
-                warnings(metrics));
+                warnings(metrics, afterEnd));
     }
 
     private static long dropped(Engine engine) {
@@ -78,9 +80,13 @@ final class JobMeter {
         return sum;
     }
 
-    private static List<String> warnings(StreamsMetrics metrics) {
+    private static List<String> warnings(StreamsMetrics metrics, long afterEnd) {
         List<String> lines = new ArrayList<>();
-        if (metrics.droppedLate() > 0) {
+        if (afterEnd > 0) {
+            lines.add("Records were dropped because an earlier run has closed their windows at its end: compute all"
+                    + " again with run --fresh, or leave out emitStrategy() and suppress() if the input grows");
+        }
+        if (metrics.droppedLate() > afterEnd) {
             lines.add(
                     "Late records were dropped: raise the grace period of the windows, to TimeWindows.UNLIMITED_GRACE for unsorted files, or read them with onLate()");
         }

@@ -85,6 +85,16 @@ final class Books {
                 : Optional.of(lost(job, shortfall(consumed, sum(inputs), String.join(", ", inputs.keySet()))));
     }
 
+    /** A job's grace period says which records it may drop. These were within it, and one run over all input would count them. */
+    static Optional<Finding> checkWindows(String job, long droppedAfterEnd) {
+        if (droppedAfterEnd == 0) {
+            return Optional.empty();
+        }
+        String text = "the results of job " + job + " lack " + Plural.of(droppedAfterEnd, "record")
+                + ", since an earlier run has closed their windows: run again with --fresh";
+        return Optional.of(new Finding(job, Account.Kind.JOB, true, text));
+    }
+
     private static long sum(Map<String, Long> records) {
         return records.values().stream().mapToLong(Long::longValue).sum();
     }

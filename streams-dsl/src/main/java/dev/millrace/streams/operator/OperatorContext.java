@@ -29,6 +29,9 @@ public interface OperatorContext {
     /** Counts a record that is dropped because its window was closed. */
     void droppedLate();
 
+    /** Notes that the end of an earlier input has closed the window of a record that is counted as late. */
+    void droppedAfterEnd();
+
     /** Counts a record that is dropped because a join found no partner for it. */
     void droppedUnmatched();
 

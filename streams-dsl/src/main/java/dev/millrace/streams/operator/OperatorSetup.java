@@ -54,6 +54,9 @@ public interface OperatorSetup {
     /** Returns the operator's output for records that it can't use. */
     SideOutput sideOutput(Side side);
 
+    /** Returns whether idle input may close windows. */
+    boolean closesWindowsWhenIdle();
+
     /** Returns a clock that is committed with the task's offsets. The store identifies it, also in a changed topology. */
     EventClock clock(StoreSpec store, long graceMs);
 

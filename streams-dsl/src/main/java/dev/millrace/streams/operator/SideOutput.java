@@ -22,6 +22,14 @@ public final class SideOutput extends Operator {
         }
     }
 
+    /** Takes a late record whose window the end of an earlier input has closed, within its grace period. */
+    public void processAfterEnd(Object key, @Nullable Object value, long timestampMs) {
+        if (!hasChildren()) {
+            context.droppedAfterEnd();
+        }
+        process(key, value, timestampMs);
+    }
+
     /** Returns whether the program has asked for the stream. */
     public boolean isRead() {
         return hasChildren();

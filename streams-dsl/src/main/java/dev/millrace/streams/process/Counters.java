@@ -10,6 +10,8 @@ public final class Counters {
     public final LongAdder produced = new LongAdder();
     /** Records dropped because their window was closed. */
     public final LongAdder droppedLate = new LongAdder();
+    /** The late records whose window the end of an earlier input has closed, within its grace period. */
+    public final LongAdder droppedAfterEnd = new LongAdder();
     /** Records dropped because an inner join found no partner for them. */
     public final LongAdder droppedUnmatched = new LongAdder();
     /** The late and unmatched records by operator. */

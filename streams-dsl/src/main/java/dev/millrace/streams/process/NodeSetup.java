@@ -19,6 +19,7 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Side;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.state.ChangelogFormat;
 import dev.millrace.streams.state.ChangelogWriter;
@@ -191,6 +192,11 @@ final class NodeSetup implements OperatorSetup {
     @Override
     public SideOutput sideOutput(Side side) {
         return sideOutputs.computeIfAbsent(side, first -> new SideOutput(this, side));
+    }
+
+    @Override
+    public boolean closesWindowsWhenIdle() {
+        return topics.plan().time().idleMs() != TimePolicy.NEVER;
     }
 
     @Override

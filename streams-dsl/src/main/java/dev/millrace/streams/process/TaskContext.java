@@ -168,6 +168,11 @@ final class TaskContext implements OperatorContext {
     }
 
     @Override
+    public void droppedAfterEnd() {
+        counters.droppedAfterEnd.increment();
+    }
+
+    @Override
     public void droppedInvalid() {
         counters.droppedInvalid.increment();
         drops.invalid++;

@@ -160,6 +160,11 @@ public final class Engine {
         return counters.written.sumWithout(internalTopics) - deadLetters;
     }
 
+    /** See {@link Counters#droppedAfterEnd}. */
+    public long droppedAfterEnd() {
+        return counters.droppedAfterEnd.sum();
+    }
+
     public DroppedRecords droppedRecords() {
         return counters.dropped;
     }

@@ -56,8 +56,13 @@ public record JobFigures(
      * @param late their window was closed
      * @param unmatched an inner join found no partner
      * @param invalid they lack a key, a value or a valid time
+     * @param afterEnd the late ones whose window the end of an earlier run has closed
      */
-    public record Dropped(long late, long unmatched, long invalid) {
+    public record Dropped(long late, long unmatched, long invalid, long afterEnd) {
+
+        public Dropped(long late, long unmatched, long invalid) {
+            this(late, unmatched, invalid, 0);
+        }
 
         public long total() {
             return late + unmatched + invalid;

@@ -35,7 +35,9 @@ public final class CountingSource extends TestSource {
             for (String topic : settings.get("to").split(",")) {
                 Map<String, String> partition = Map.of("table", topic);
                 List<SourceRecord> batch = new ArrayList<>();
-                for (int row = 1; row <= Integer.parseInt(settings.get("count")); row++) {
+                Map<String, Object> offset = context.offsetStorageReader().offset(partition);
+                int first = offset == null ? 1 : ((Number) offset.get("row")).intValue() + 1;
+                for (int row = first; row <= Integer.parseInt(settings.get("count")); row++) {
                     batch.add(new SourceRecord(
                             partition,
                             Map.of("row", row),
@@ -45,7 +47,7 @@ public final class CountingSource extends TestSource {
                             Schema.STRING_SCHEMA,
                             row + padding));
                 }
-                if (context.offsetStorageReader().offset(partition) == null) {
+                if (offset == null || !batch.isEmpty()) {
                     batches.add(batch);
                 }
             }

@@ -132,6 +132,27 @@ class StagedRunTest {
     }
 
     @Test
+    void a_second_run_fails_if_the_first_has_closed_the_windows_of_its_records() throws IOException {
+        String pipeline = """
+                name: shop
+                finite: true
+                format: json
+                connectors:
+                  read: {%s, to: 'orders,customers', count: %%d, keyed: true}
+                  write: {%s, topics: typed-sales}
+                jobs:
+                  typed: {class: '%s'}
+                """.formatted(RunCommandTest.SOURCE, RunCommandTest.SINK, Sales.class.getName());
+        assertThat(run(pipeline.formatted(2))).as("%s", out).isZero();
+
+        assertThat(run(pipeline.formatted(5))).as("%s", out).isOne();
+
+        assertThat(out.toString())
+                .contains("the results of job typed lack 3 records, since an earlier run has closed", "--fresh")
+                .doesNotContain("UNLIMITED_GRACE");
+    }
+
+    @Test
     void a_windowed_join_waits_for_its_sources() throws IOException {
         assertThat(run(paying("paid"))).as("%s", out).isZero();
         assertThat(out.toString()).contains("paid starts after read");

@@ -54,6 +54,11 @@ final class FinalResults {
         return closingMs <= sentUntilMs.get() || (closingMs >= firstAheadMs.get() && closingMs <= lastAheadMs.get());
     }
 
+    /** Returns whether a window with a later closing time is sent. */
+    boolean hasSentAfter(long closingMs) {
+        return Math.max(sentUntilMs.get(), lastAheadMs.get()) > closingMs;
+    }
+
     /** Notes that a window has a row. */
     void onRow(long closingMs) {
         nextClosingMs = Math.min(nextClosingMs, closingMs);

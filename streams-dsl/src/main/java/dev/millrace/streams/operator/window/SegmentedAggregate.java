@@ -82,7 +82,9 @@ abstract class SegmentedAggregate extends TableOperator implements WindowAggrega
         clock.observe(timestampMs);
         boolean inTime = add(key, value, timestampMs);
         changes.afterRecord();
-        if (!inTime) {
+        if (!inTime && clock.isClosedEarly(rows.closingMs(timestampMs))) {
+            late.processAfterEnd(key, value, timestampMs);
+        } else if (!inTime) {
             late.process(key, value, timestampMs);
         }
     }

@@ -36,6 +36,9 @@ final class SuppressUntilClosedOperator extends TableOperator {
     private final long closingDelayMs;
     private final boolean waitsForFlush;
 
+    /** Whether only the end of an input sends windows that its clock has not closed. */
+    private final boolean isAheadOnlyAtEnd;
+
     SuppressUntilClosedOperator(OperatorSetup setup, WindowStep.SuppressUntilClosed step) {
         super(setup);
         this.step = step;
@@ -58,6 +61,7 @@ final class SuppressUntilClosedOperator extends TableOperator {
         this.closingDelayMs = step.closingDelayMs();
         this.waitsForFlush = (step.followsCache() && setup.dirtyKeysMax() > 0)
                 || upstream.stream().anyMatch(WindowClock::sendsFinalOnly);
+        this.isAheadOnlyAtEnd = upstream.isEmpty() && !setup.closesWindowsWhenIdle();
         upstream.forEach(WindowClock::closeAtEndOfInput);
         parent.sendOldValues(true);
     }
@@ -72,6 +76,9 @@ final class SuppressUntilClosedOperator extends TableOperator {
         clock.observe(timestampMs);
         long closingMs = closingMs(key);
         if (finals.isSent(closingMs)) {
+            if (isAheadOnlyAtEnd && closingMs > clock.closeTimeMs()) {
+                context.droppedAfterEnd();
+            }
             context.dropped(name, true, key, value, timestampMs);
         } else {
             hold(buffer.keyBytes(key), closingMs, value, timestampMs);

@@ -56,6 +56,7 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
         }
         clock.observe(timestampMs);
         int closed = 0;
+        int closedEarly = 0;
         long lastStartMs = Math.min(timestampMs, Long.MAX_VALUE - 1);
         for (long startMs = windows.earliestStart(lastStartMs);
                 startMs <= lastStartMs;
@@ -63,6 +64,7 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
             long endMs = windows.endOf(startMs);
             if (clock.isLate(endMs)) {
                 closed++;
+                closedEarly += clock.isClosedEarly(endMs) ? 1 : 0;
             } else {
                 fold(fold, store.findOrAdd(key, Math.max(0, startMs)), key, value, timestampMs);
                 clock.onRow(endMs);
@@ -70,7 +72,11 @@ final class WindowAggregateOperator extends StoredTable implements WindowAggrega
         }
         // A stream has the record once. Without one, it is counted for each window.
         for (int left = late.isRead() ? Math.min(closed, 1) : closed; left > 0; left--) {
-            late.process(key, value, timestampMs);
+            if (left <= closedEarly) {
+                late.processAfterEnd(key, value, timestampMs);
+            } else {
+                late.process(key, value, timestampMs);
+            }
         }
     }
 

@@ -121,6 +121,12 @@ final class WindowClock {
         return closingMs <= recordCloseTimeMs() || (finals != null && finals.isSent(closingMs));
     }
 
+    /** Returns whether a window for which the record is late is within its grace period, so that the end of an input has closed it. */
+    boolean isClosedEarly(long closingMs) {
+        long closeTimeMs = recordCloseTimeMs();
+        return closingMs > closeTimeMs && finals != null && finals.hasSentAfter(closeTimeMs);
+    }
+
     /** See {@link EventClock#recordCloseTimeMs}. */
     long recordCloseTimeMs() {
         return clock.recordCloseTimeMs();

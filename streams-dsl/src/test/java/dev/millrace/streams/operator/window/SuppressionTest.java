@@ -51,6 +51,12 @@ class SuppressionTest {
         driver.endInput();
 
         assertThat(job.results()).containsExactly("all[0,10]=3", "all[10,20]=1");
+        assertThat(driver.counters().droppedAfterEnd.sum()).isZero();
+
+        job.pipe("c", 13);
+        driver.endInput();
+
+        assertThat(driver.counters().droppedAfterEnd.sum()).isOne();
     }
 
     @Test

@@ -65,6 +65,18 @@ class WindowAggregateOperatorTest {
     }
 
     @Test
+    void a_record_within_the_grace_period_of_a_window_that_the_end_has_closed_is_counted_apart() {
+        TopologyDriver driver = job.start(finalCounts(TimeWindows.ofSizeAndGrace(ms(10), ms(100))));
+        job.pipe("a", 1005);
+        driver.endInput();
+
+        job.pipe("a", 1, 950, 1006, 1011);
+
+        assertThat(driver.counters().droppedLate.sum()).isEqualTo(3);
+        assertThat(driver.counters().droppedAfterEnd.sum()).isEqualTo(2);
+    }
+
+    @Test
     void the_end_of_the_input_sends_the_window_of_a_wrong_timestamp_and_leaves_those_before_it_open() {
         job.builder.limitClockJump(ms(5));
         TopologyDriver driver = job.start(finalCounts(TimeWindows.ofSizeWithNoGrace(ms(10))));
