@@ -82,7 +82,7 @@ class RightsTest {
             POST /console/api/groups/reset {"to": "earliest", "topics": ["payroll"]}
             DELETE /console/api/groups {}
             POST /console/api/layout {"nodes": [], "edges": []}
-            POST /console/api/records {"value": {"format": "string", "text": "forged"}}
+            POST /console/api/records {"value": {"format": "text", "text": "forged"}}
             POST /console/api/records/search {"cursor": "0:0:0:1:16", "lines": true}
             POST /console/api/topics {"name": "NAME-new"}
             POST /console/api/topics/settings {"set": {"retention.ms": "1"}}
@@ -247,6 +247,9 @@ class RightsTest {
         // An administrator can deploy a connector that reads any topic. Yet the console reads as the user.
         if (role != HttpRole.ADMINISTER || route.path().startsWith("/console/api/records")) {
             assertThat(answers).as(request).doesNotContain(PRIVATE);
+        }
+        if (BODIES.containsKey(route.method() + " " + route.path())) {
+            assertThat(answers).as(request).doesNotContain("no JSON of the expected form");
         }
         if (!role.includes(routes.get(route))) {
             assertThat(answers).as(request).contains("needs the role " + routes.get(route));
