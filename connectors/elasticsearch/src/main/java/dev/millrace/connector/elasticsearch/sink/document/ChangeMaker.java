@@ -5,7 +5,6 @@ import dev.millrace.connector.values.ConnectValues;
 import dev.millrace.connector.values.Fields;
 import dev.millrace.connector.values.ValueException;
 import dev.millrace.connector.values.ValueText;
-import jakarta.ws.rs.DELETE;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;

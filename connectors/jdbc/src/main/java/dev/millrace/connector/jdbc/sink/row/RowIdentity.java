@@ -78,7 +78,8 @@ public final class RowIdentity implements Function<SinkRecord, @Nullable Object>
             }
             Database open = database;
             return found.computeIfAbsent(
-                            table, any -> Optional.ofNullable(catalog.apply(open).find(table)))
+                            table,
+                            any -> Optional.ofNullable(catalog.apply(open).find(table)))
                     .orElse(null);
         } catch (RuntimeException e) {
             throw new RetriableException("the primary key of table " + table + " can't be read: " + e.getMessage(), e);

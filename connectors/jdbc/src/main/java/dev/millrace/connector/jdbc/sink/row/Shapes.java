@@ -103,7 +103,8 @@ final class Shapes {
                         asKey(typed(names.get(2), Schema.INT64_SCHEMA, SinkRecord::originalKafkaOffset)));
             case RECORD_KEY -> recordKey(record, table, value);
             case AUTO -> record.key() == null ? chosen(value, names, "value") : recordKey(record, table, value);
-            case RECORD_VALUE -> chosen(value, names.isEmpty() ? keyFields(existing.apply(table), value.keySet()) : names, "value");
+            case RECORD_VALUE ->
+                chosen(value, names.isEmpty() ? keyFields(existing.apply(table), value.keySet()) : names, "value");
         };
     }
 
