@@ -52,6 +52,14 @@ groups:
 
   - name: millrace-pipelines
     rules:
+      - alert: MillracePartInTrouble
+        expr: max by (job, connector) (millrace_connector_trouble{job=~"millrace.*"}) > 0
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "The records of {{ $labels.connector }} don't get through"
+          description: 'It retries, is stalled or keeps failing. "millrace describe {{ $labels.connector }}" shows the cause.'
+
       - alert: MillraceTaskFailed
         expr: sum by (job, connector) (kafka_connect_worker_connector_failed_task_count{job=~"millrace.*"}) > 0
         for: 2m

@@ -297,6 +297,7 @@ final class Supervisor implements StreamThread.Listener {
                 made.group().requestShutdown();
             }
             case REPLACE_THREAD -> {
+                made.onRetry(number, cause);
                 long pauseMs = backoff.nextMs();
                 LOG.error(
                         "A thread failed and is replaced: application={} thread={} pauseMs={}",

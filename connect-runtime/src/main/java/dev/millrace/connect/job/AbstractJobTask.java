@@ -38,6 +38,11 @@ public abstract class AbstractJobTask implements Task {
         return 0;
     }
 
+    /** Returns the signs of the instance's health. Called several times a second, after {@link #start}. */
+    public JobPulse pulse() {
+        return JobPulse.NONE;
+    }
+
     /** Has the instance commit soon, whatever its interval. Any thread, after {@link #start}. */
     public abstract void requestCommit();
 

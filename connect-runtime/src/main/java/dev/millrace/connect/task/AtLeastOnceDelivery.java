@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.SubmittedRecords.Offsets;
 import dev.millrace.connect.task.SubmittedRecords.Submitted;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
@@ -63,6 +65,11 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     private volatile boolean commitAsked;
     private volatile boolean abandoned;
 
+    /** One record at a time is timed. If a partition takes no records, the probe ends up in that one. */
+    private volatile boolean probing;
+
+    private final AtomicLong probes = new AtomicLong();
+
     /**
      * Creates a delivery.
      *
@@ -90,13 +97,20 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     @Override
     public void prepare() {
         schedule.add(commit);
+        counters.vitals().watch(Vitals.Call.BROKERS.cause(), () -> probing ? probes.get() : Vitals.NOT_WAITING);
     }
 
     @Override
     public void send(SourceRecord original, ProducerRecord<byte[], byte[]> record) {
         Submitted token = submitted.submit(original.sourcePartition(), original.sourceOffset());
+        boolean isProbe = !probing;
+        if (isProbe) {
+            probes.incrementAndGet();
+            probing = true;
+        }
         try {
             producer.send(record, (metadata, error) -> {
+                endProbe(isProbe);
                 if (error == null) {
                     counters.produced(record.topic(), 1);
                     token.acknowledge();
@@ -106,8 +120,15 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
                 }
             });
         } catch (RuntimeException e) {
+            endProbe(isProbe);
             submitted.retract(original.sourcePartition(), token);
             throw e;
+        }
+    }
+
+    private void endProbe(boolean isProbe) {
+        if (isProbe) {
+            probing = false;
         }
     }
 

@@ -93,16 +93,14 @@ public final class ErrorHandler {
             if (timeoutMs >= 0 && clock.nowMs() + delayMs > startedMs + timeoutMs) {
                 throw giveUpOrFail(stage, executing, last);
             }
-            if (isOutage) {
-                counters.waitAfter(String.valueOf(last.getMessage()));
-            } else {
-                counters.retry();
-            }
+            counters.waitAfter(Failures.reason(last));
             if (!clock.pause(delayMs)) {
                 throw new TaskStoppingException(last);
             }
             try {
-                return step.apply(input);
+                O result = step.apply(input);
+                counters.vitals().onPassed();
+                return result;
             } catch (RetriableException e) {
                 last = e;
             } catch (Exception e) {

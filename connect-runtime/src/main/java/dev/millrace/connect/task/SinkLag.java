@@ -18,10 +18,17 @@ final class SinkLag {
     private final Consumer<byte[], byte[]> consumer;
     private final TaskCounters counters;
     private long nextMs;
+    private boolean hasJoined;
 
     SinkLag(Consumer<byte[], byte[]> consumer, TaskCounters counters) {
         this.consumer = consumer;
         this.counters = counters;
+    }
+
+    /** Notes an assignment. Before the first one, the lag is unknown. */
+    void onAssigned() {
+        hasJoined = true;
+        nextMs = 0;
     }
 
     /** Measures the lag if it is due, including the records that are read but not delivered. */
@@ -32,7 +39,7 @@ final class SinkLag {
         nextMs = nowMs + INTERVAL_MS;
         requestEndOffsets(consumer.paused());
         long sum = undelivered;
-        boolean known = true;
+        boolean known = hasJoined;
         for (TopicPartition partition : consumer.assignment()) {
             OptionalLong lag = consumer.currentLag(partition);
             known &= lag.isPresent();

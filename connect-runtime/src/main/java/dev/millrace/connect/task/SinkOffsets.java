@@ -174,6 +174,12 @@ final class SinkOffsets {
         return some;
     }
 
+    /** Returns whether any of these offsets is beyond the records that are known to be written. */
+    boolean advanceTo(Map<TopicPartition, OffsetAndMetadata> ends) {
+        return ends.entrySet().stream()
+                .anyMatch(end -> end.getValue().offset() > safe.getOrDefault(end.getKey(), Long.MAX_VALUE));
+    }
+
     /** Returns whether any read record is not committed. */
     boolean areBehind() {
         return committed.entrySet().stream()

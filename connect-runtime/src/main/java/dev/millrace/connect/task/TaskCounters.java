@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.health.Vitals;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskCounters {
 
     private final ConnectorLedger ledger;
+    private final Vitals vitals;
     private final Set<String> malformedTopics;
     private final AtomicLong malformed = new AtomicLong();
     private final AtomicLong in = new AtomicLong();
@@ -30,6 +32,7 @@ public final class TaskCounters {
     private volatile long lag = -1;
     private volatile int undelivered;
     private volatile boolean idle;
+    private volatile boolean isAtEnd;
     private final CatchUpWatch catchUp = new CatchUpWatch();
     private volatile @Nullable Supplier<Optional<Boolean>> sourcesWord;
     private volatile Supplier<List<String>> declaredTopics = List::of;
@@ -38,13 +41,18 @@ public final class TaskCounters {
 
     /** Creates the counters of a task that shares its ledger with no other. */
     public TaskCounters() {
-        this(new ConnectorLedger(), Set.of());
+        this(new ConnectorLedger(), Set.of(), new Vitals());
     }
 
     /** @param malformedTopics those for which a source returns its malformed input */
-    public TaskCounters(ConnectorLedger ledger, Set<String> malformedTopics) {
+    public TaskCounters(ConnectorLedger ledger, Set<String> malformedTopics, Vitals vitals) {
+        this.vitals = vitals;
         this.malformedTopics = malformedTopics;
         this.ledger = ledger;
+    }
+
+    public Vitals vitals() {
+        return vitals;
     }
 
     ConnectorLedger ledger() {
@@ -71,6 +79,7 @@ public final class TaskCounters {
 
     /** Counts records of a source that the brokers have accepted. */
     void produced(String topic, int records) {
+        vitals.onPassed();
         ledger.onProduced(topic, records);
         out(records);
         if (malformedTopics.contains(topic)) {
@@ -80,6 +89,7 @@ public final class TaskCounters {
 
     /** Counts records of a source that a transformation or the connector has dropped. */
     void dropped(int records) {
+        vitals.onPassed();
         ledger.onSourceFiltered(records);
         skipped.addAndGet(records);
     }
@@ -96,7 +106,7 @@ public final class TaskCounters {
     /** Notes why the task waits, without counting a failed record. */
     void waitAfter(String error) {
         retry();
-        lastError = error;
+        vitals.onSetback(error);
     }
 
     void deadLetters(int records) {
@@ -122,6 +132,12 @@ public final class TaskCounters {
         if (word.orElse(false)) {
             catchUp.onEnd();
         }
+        isAtEnd = word.orElse(false);
+    }
+
+    /** Returns whether a source is idle by its own word. */
+    boolean isAtEnd() {
+        return isAtEnd;
     }
 
     /** Adds a source's own word, if it has one, to {@link #idle()}: an empty poll may only mean that its system is slow. */
@@ -220,6 +236,12 @@ public final class TaskCounters {
 
     /** The error of the last skipped record or of the last call that is tried again, or null. */
     public @Nullable String lastError() {
+        String setback = vitals.setback();
+        return setback == null ? lastError : setback;
+    }
+
+    /** The error of the last failed record, or null. */
+    public @Nullable String lastRecordError() {
         return lastError;
     }
 }

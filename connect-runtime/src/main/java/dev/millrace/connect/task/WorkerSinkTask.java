@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.health.Vitals;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final SinkInstance instance;
     private final SinkBatch batch;
     private final BadRecordSearch search;
+    private final Vitals vitals;
 
     private @Nullable PatternSubscription subscription;
 
@@ -94,6 +96,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.instance = new SinkInstance(settings, context);
         this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead);
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
+        this.vitals = settings.counters().vitals();
     }
 
     /** Starts the connector's task and joins its consumer group. */
@@ -120,6 +123,12 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void startTask(long nowMs) {
         instance.start();
+        consumer.metrics().forEach((name, metric) -> {
+            // A consumer retries silently. Its heartbeats are answered also while it fetches nothing.
+            if (name.name().equals("response-total") && name.group().equals("consumer-metrics")) {
+                vitals.watch(Vitals.SILENT_BROKERS, () -> ((Number) metric.metricValue()).longValue());
+            }
+        });
         nextCommitMs = nowMs + settings.commitIntervalMs();
     }
 
@@ -143,7 +152,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (pause != paused) {
             changePaused(pause, nowMs);
         }
-        if (context.takeCommitRequest() || nowMs >= nextCommitMs) {
+        boolean showsRecovery = redeliverAtMs == 0 && vitals.takeEvidenceRequest() && offsets.areBehind();
+        if (context.takeCommitRequest() || nowMs >= nextCommitMs || showsRecovery) {
             commit(nowMs);
         }
         if (redeliverAtMs > 0 && nowMs >= redeliverAtMs) {
@@ -167,6 +177,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             settled = !offsets.areUnderWay();
         }
         settings.counters().idle(settled && !offsets.areBehind());
+        if (settings.counters().idle() && settings.counters().lag() == 0) {
+            vitals.onIdle(vitals.declaresOutage());
+        } else {
+            vitals.onBusy();
+        }
         return 0;
     }
 
@@ -216,7 +231,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             Failures.throwIfOutOfMemory(e);
             waitMs = context.takeTimeout(REDELIVERY_MS);
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
-            settings.counters().waitAfter(e.toString());
+            settings.counters().waitAfter(Failures.reason(e));
             redeliverIn(waitMs);
             return;
         }
@@ -228,6 +243,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (redeliverAtMs > 0) {
             redeliverAtMs = 0;
             pauses.rest(paused);
+            vitals.onPassed();
         }
     }
 
@@ -272,11 +288,12 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             if (!deliverable.isEmpty()) {
                 instance.task().flush(deliverable);
             }
+            vitals.onPassed();
             return true;
         } catch (RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             LOG.warn("Flush will be tried again: task={} error={}", settings.id(), e.toString());
-            settings.counters().waitAfter(e.toString());
+            settings.counters().waitAfter(Failures.reason(e));
         } catch (RuntimeException e) {
             if (!search.start(e)) {
                 throw instance.failure(e);
@@ -336,7 +353,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (RuntimeException e) {
             Failures.throwIfOutOfMemory(e);
             if (!search.start(e)) {
-                settings.counters().waitAfter(e.toString());
+                settings.counters().waitAfter(Failures.reason(e));
                 LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
                 offsets.safe().forEach(this::seek);
             }
@@ -345,6 +362,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         }
         rewind();
         settings.errors().awaitReports(); // Connectors also report records while they flush.
+        // A connector that accepts a record may only hold it.
+        if (redeliverAtMs == 0 && offsets.advanceTo(safe == null || safe.isEmpty() ? deliverable : safe)) {
+            vitals.onPassed();
+        }
         if (safe == null || safe.isEmpty()) {
             offsets.keptByConnector(partitions);
         } else {
@@ -366,6 +387,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         offsets.add(positions(partitions));
         flushed = null;
         pauses.assigned();
+        lag.onAssigned();
         if (!partitions.isEmpty()) {
             instance.task().open(partitions);
             rewind(); // The consumer returns records right after this callback, within the same poll.

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.health.Vitals;
 import java.util.Iterator;
 import java.util.List;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,6 +30,7 @@ public final class WorkerSourceTask implements WorkerTask {
     private final SourceDelivery delivery;
     private final TopicEnsurer topics;
     private final TopicsInUse topicsInUse;
+    private final Vitals vitals;
 
     private @Nullable Iterator<SourceRecord> batch;
     private @Nullable SourceRecord unsent;
@@ -48,6 +50,7 @@ public final class WorkerSourceTask implements WorkerTask {
         this.delivery = delivery;
         this.topics = topics;
         this.topicsInUse = topicsInUse;
+        this.vitals = settings.counters().vitals();
     }
 
     @Override
@@ -73,10 +76,14 @@ public final class WorkerSourceTask implements WorkerTask {
                 }
                 delivery.idle(nowMs);
                 updateCounters(!pollFailed);
+                if (!pollFailed) {
+                    vitals.onIdle(settings.counters().isAtEnd());
+                }
                 return 0;
             }
             delivery.batchBegan(nowMs, polled.size());
             settings.counters().idle(false);
+            vitals.onBusy();
             settings.counters().in(polled.size());
             records = polled.iterator();
             batch = records;
@@ -99,17 +106,20 @@ public final class WorkerSourceTask implements WorkerTask {
 
     private @Nullable List<SourceRecord> poll() {
         pollFailed = false;
+        vitals.onCall(Vitals.Call.POLL);
         try {
             return settings.task().poll();
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             pollFailed = true;
-            settings.counters().waitAfter(e.toString());
+            settings.counters().waitAfter(Failures.reason(e));
             LOG.warn("Poll will be tried again: task={} error={}", settings.id(), e.toString());
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Task " + settings.id() + " was interrupted in poll", e);
+        } finally {
+            vitals.onCall(Vitals.Call.BROKERS);
         }
     }
 
@@ -124,6 +134,7 @@ public final class WorkerSourceTask implements WorkerTask {
                 unsent = record;
                 return false;
             } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
+                settings.counters().waitAfter(Failures.reason(e));
                 LOG.warn("Sending will be tried again: task={} error={}", settings.id(), e.toString());
                 unsent = record;
                 return false;

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
@@ -178,7 +179,7 @@ final class TaskFactory implements TaskThread.Parts {
         boolean queued = policy.tolerateAll() && DeadLetterParts.areWanted(connectorConfig);
         Producer<byte[], byte[]> producer = held(
                 held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
-        PluginMetrics ofTask = pluginMetrics(owner.task(), held);
+        PluginMetrics ofTask = pluginMetrics(thread, held);
         TopicEnsurer topics = refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
         if (queued) {
             settings = settings.with(
@@ -319,7 +320,7 @@ final class TaskFactory implements TaskThread.Parts {
                 plugins.converters(connectorConfig),
                 topicsInUse(owner.task()),
                 thread,
-                pluginMetrics(owner.task(), held));
+                pluginMetrics(thread, held));
         thread.onAbandon(workerTask::abandon);
         try {
             String regex = connectorConfig.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "");
@@ -381,10 +382,10 @@ final class TaskFactory implements TaskThread.Parts {
         };
     }
 
-    private PluginMetrics pluginMetrics(TaskId task, List<AutoCloseable> held) {
-        return held(
-                held,
-                new PluginMetricsImpl(
-                        metrics, Map.of("connector", task.connector(), "task", Integer.toString(task.task()))));
+    private PluginMetrics pluginMetrics(TaskThread thread, List<AutoCloseable> held) {
+        TaskId task = thread.id();
+        var own = new PluginMetricsImpl(
+                metrics, Map.of("connector", task.connector(), "task", Integer.toString(task.task())));
+        return new HealthMetrics(held(held, own), thread.counters().vitals());
     }
 }

@@ -4,6 +4,8 @@ import static dev.millrace.connect.task.ScriptedSource.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.health.Symptoms.Standstill;
+import dev.millrace.connect.health.Vitals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +67,20 @@ class AtLeastOnceDeliveryTest {
 
     private static Map<Map<String, ?>, Map<String, ?>> upTo(int line) {
         return Map.of(ScriptedSource.PARTITION, Map.of("line", line));
+    }
+
+    @Test
+    void waits_for_the_brokers_while_a_record_is_not_acknowledged() {
+        Vitals vitals = harness.counters.vitals();
+        delivery.prepare();
+        harness.task.returns(record(1));
+        step();
+        vitals.standstill(1_000);
+        assertThat(vitals.standstill(9_000)).isEqualTo(new Standstill(Vitals.Call.BROKERS.cause(), 1_000));
+
+        harness.producer.completeNext();
+
+        assertThat(vitals.standstill(10_000).sinceMs()).isEqualTo(10_000);
     }
 
     @Test

@@ -81,7 +81,8 @@ class ErrorHandlerTest {
 
         assertThat(convert(handler(Map.of("errors.tolerance", "all")))).isEqualTo("X");
         assertThat(clock.pauses).hasSize(8).startsWith(300L, 600L).endsWith(5_000L);
-        assertThat(counters.lastError()).isEqualTo("the registry is unavailable");
+        assertThat(counters.vitals().takeSetback()).startsWith("the registry is unavailable");
+        assertThat(counters.lastError()).isNull();
         assertThat(counters.failed()).isZero();
     }
 

@@ -2,6 +2,8 @@ package dev.millrace.connect.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,18 @@ class WarningsTest {
         warnings.add("quiet", "check the zone");
 
         assertThat(warnings.lines()).hasSize(10).endsWith("check the zone", Warnings.MORE);
+    }
+
+    @Test
+    void an_outage_takes_only_its_own_warnings_with_it() {
+        warnings.add("a", "Will reconnect", new ConnectException());
+        warnings.add("a", "No luck with the query (Connection refused), will retry");
+        warnings.add("a", "12 records are lost");
+        warnings.add("a", "A value is rounded", new ArithmeticException());
+
+        warnings.endOutage(List.of("can't read orders: Connection refused (SQLException)"));
+
+        assertThat(warnings.lines()).containsExactly("12 records are lost", "A value is rounded");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.plan.TaskId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -101,6 +102,48 @@ class WorkerSinkTaskTest {
 
     private void failing(RuntimeException error) {
         task.failures.add(error);
+    }
+
+    @Nested
+    class that_recovers {
+
+        @Test
+        void has_no_lag_before_it_has_joined_its_group() {
+            workerTask.start(clock.nowMs, List.of("lines"));
+            step();
+
+            assertThat(counters.lag()).isEqualTo(-1);
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.NONE);
+        }
+
+        @Test
+        void shows_that_by_an_early_commit_and_not_by_a_put() {
+            start();
+            arrive("1");
+            step();
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.NONE);
+
+            counters.vitals().requestEvidence();
+            arrive("2");
+            step();
+
+            assertThat(committed()).isEqualTo(1);
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.PASSED);
+        }
+
+        @Test
+        void forgets_the_error_of_a_put_that_has_succeeded_since() {
+            start();
+            failing(new RetriableException("the target is down"));
+            arrive("1");
+            step();
+            assertThat(counters.lastError()).isEqualTo("the target is down");
+
+            stepAfter(1_000);
+
+            assertThat(counters.lastError()).isNull();
+            assertThat(counters.vitals().evidence()).isEqualTo(Evidence.PASSED);
+        }
     }
 
     @Nested

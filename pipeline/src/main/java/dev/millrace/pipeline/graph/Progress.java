@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.graph;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
@@ -155,11 +156,26 @@ public record Progress(Graph graph, WorkerProgress worker) {
         return errors;
     }
 
+    /** Returns the parts whose records don't get through. */
+    public Map<String, Trouble> troubles() {
+        Map<String, Trouble> troubles = new TreeMap<>();
+        for (WorkerProgress.Connector connector : worker.connectors()) {
+            Trouble trouble = connector.trouble();
+            if (trouble != null) {
+                troubles.put(graph.name(connector.name()), trouble);
+            }
+        }
+        return troubles;
+    }
+
     /** Returns the progress in one line. */
     public String line(double seconds) {
         var line = new StringBuilder();
+        Map<String, Trouble> troubles = troubles();
         for (Account part : accounts()) {
-            line.append(String.format(Locale.ROOT, "%s %,d %s · ", part.name(), part.progress(), part.verb()));
+            Trouble trouble = troubles.get(part.name());
+            String state = trouble == null ? "" : " (" + trouble.state().name().toLowerCase(Locale.ROOT) + ")";
+            line.append(String.format(Locale.ROOT, "%s %,d %s%s · ", part.name(), part.progress(), part.verb(), state));
         }
         return line.append(String.format(Locale.ROOT, "%.1f s", seconds)).toString();
     }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.job;
 
+import dev.millrace.connect.job.JobPulse;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.streams.ApplicationState;
@@ -10,6 +11,7 @@ import dev.millrace.streams.runtime.Engine;
 import dev.millrace.streams.runtime.StreamThread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,17 @@ final class JobMeter {
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
                 warnings(metrics, afterEnd));
+    }
+
+    JobPulse pulse() {
+        List<StreamThread> threads = application.threads();
+        boolean processes = application.state() == ApplicationState.RUNNING && !threads.isEmpty();
+        return new JobPulse(
+                application.engine().flatMap(Engine::retriedError).orElse(null),
+                application.metrics().commits(),
+                processes ? Objects.equals(lag(threads), 0L) : !application.missingInputTopics().isEmpty(),
+                processes ? threads.stream().mapToLong(StreamThread::polledAtMs).min().orElse(-1) : -1,
+                threads.stream().mapToLong(StreamThread::responses).reduce(Long::sum).orElse(-1));
     }
 
     private static long dropped(Engine engine) {
@@ -97,9 +110,6 @@ final class JobMeter {
         if (metrics.droppedInvalid() > 0) {
             lines.add("Records without a key, a value or a valid time were dropped: "
                     + "set the key with selectKey() or groupBy(), or filter them out");
-        }
-        if (metrics.threadsReplaced() > 0) {
-            lines.add("A thread failed and was replaced: see the log for the cause");
         }
         return lines;
     }

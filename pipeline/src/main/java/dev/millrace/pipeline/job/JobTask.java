@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.job.JobPulse;
 import dev.millrace.connect.job.JobTaskContext;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.answer.JobFigures;
@@ -134,6 +135,11 @@ public final class JobTask extends AbstractJobTask {
     @Override
     public JobFigures figures() {
         return requireNonNull(meter).read();
+    }
+
+    @Override
+    public JobPulse pulse() {
+        return requireNonNull(meter).pulse();
     }
 
     /** Returns the view for the console. Any thread, after {@link #start}. */

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +48,7 @@ public final class Engine {
     final StateSettings stateSettings;
     final StateDirectory state;
     private final Counters counters;
+    private final Map<Integer, Throwable> retried = new ConcurrentHashMap<>();
     private final Set<String> internalTopics = new HashSet<>();
     final Clock clock;
     final BooleanSupplier paused;
@@ -167,6 +169,21 @@ public final class Engine {
 
     public DroppedRecords droppedRecords() {
         return counters.dropped;
+    }
+
+    /** Notes that a thread begins again at its last commit, or is replaced. Any thread. */
+    public void onRetry(int thread, Throwable cause) {
+        retried.put(thread, cause);
+    }
+
+    /** Notes that a thread has committed, or has nothing left to do. */
+    void onProgress(int thread) {
+        retried.remove(thread);
+    }
+
+    /** Returns the error of a thread that has made no progress since. Any thread. */
+    public Optional<Throwable> retriedError() {
+        return retried.values().stream().findFirst();
     }
 
     Counters counters() {

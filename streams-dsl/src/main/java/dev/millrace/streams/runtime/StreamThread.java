@@ -27,6 +27,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -74,6 +75,7 @@ public final class StreamThread implements Runnable {
     private final int number;
     private final Listener listener;
     private final Consumer<byte[], byte[]> consumer;
+    private final @Nullable Metric responses;
     private final Admin admin;
     private final ChangelogReader changelogs;
     private final TaskSlots tasks;
@@ -98,7 +100,7 @@ public final class StreamThread implements Runnable {
     private @Nullable RuntimeException failedInRebalance;
     private boolean hadProducer;
     private boolean joined;
-    private long polledAtMs;
+    private volatile long polledAtMs;
     private volatile boolean abandoned;
     private volatile boolean leavesForGood;
     private volatile boolean waitsForRecords;
@@ -116,6 +118,11 @@ public final class StreamThread implements Runnable {
         this.membership = new Membership(engine.state::offsetSums, engine.clock::nowMs);
         this.tables = new LocalTables(engine.state, engine.stateSettings, engine.clock);
         this.consumer = engine.clients.mainConsumer(number, membership);
+        this.responses = consumer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("response-total")
+                        && metric.metricName().group().equals("consumer-metrics"))
+                .findAny()
+                .orElse(null);
         this.admin = engine.clients.admin();
         this.transactionTimeout = engine.clients.transactionTimeout(engine.clock);
         this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number));
@@ -129,7 +136,7 @@ public final class StreamThread implements Runnable {
         this.tasks = new TaskSlots(engine, factory, consumer, offsetReset, changelogs, tables);
         this.lag = new LagGauge(engine, tasks);
         this.clock = engine.clock;
-        this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, backoff::reset);
+        this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, this::onCommitted);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
         this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
@@ -178,6 +185,16 @@ public final class StreamThread implements Runnable {
     /** Returns whether the thread polls and has no other work. Any thread. */
     public boolean waitsForRecords() {
         return waitsForRecords;
+    }
+
+    /** Returns the end of the last poll. Any thread. */
+    public long polledAtMs() {
+        return polledAtMs;
+    }
+
+    /** Returns the number of responses that the thread's consumer has received; -1 if it counts none. Any thread. */
+    public long responses() {
+        return responses == null ? -1 : ((Number) responses.metricValue()).longValue();
     }
 
     /** Has the thread commit after its next poll. Returns at once. Any thread. */
@@ -286,6 +303,9 @@ public final class StreamThread implements Runnable {
             queries.run(tasks.runningTasks());
             if (status.allRunning()) {
                 tables.maybeRemoveUnused();
+                if (lag.value() == 0 && scheduler.isIdle() && !open.hasUncommitted()) {
+                    engine.onProgress(number);
+                }
             }
         } catch (FencedInstanceIdException e) {
             throw new StreamsException(
@@ -369,7 +389,13 @@ public final class StreamThread implements Runnable {
         }
     }
 
+    private void onCommitted() {
+        backoff.reset();
+        engine.onProgress(number);
+    }
+
     private void recover(RuntimeException cause) throws InterruptedException {
+        engine.onRetry(number, cause);
         long pauseMs = backoff.nextMs();
         LOG.warn(
                 "Going back to what is committed: application={} thread={} tasks={} pauseMs={} cause={}",

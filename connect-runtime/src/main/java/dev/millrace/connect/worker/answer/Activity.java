@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.answer;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param nextRestartAt null if no restart is planned
  * @param blockedSince the start of a call that has not returned for some seconds
  * @param failures the latest ones, oldest first
- * @param warnings the first ones that its plugins have logged since its last start
+ * @param warnings the first ones that its plugins have logged, without those about outages that have ended
+ * @param warnedAt the time of each of the warnings; empty on workers of earlier releases
+ * @param trouble null while its records get through
  * @param waitsFor the connectors that have to catch up before the task starts
  * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
  * @param job null for a source or sink, and before the start of a job's instance
@@ -29,16 +32,19 @@ public record Activity(
         @JsonProperty("blocked_since") @Nullable Long blockedSince,
         List<Failure> failures,
         List<String> warnings,
+        @JsonProperty("warned_at") List<Long> warnedAt,
+        @Nullable Trouble trouble,
         @JsonProperty("waits_for") List<String> waitsFor,
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
     public static final Activity NONE = new Activity(
-            RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null, null);
+            RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null, List.of(), null, null);
 
     private static final long RATE_AGE_MS_MAX = 10_000;
 
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
+        warnedAt = Objects.requireNonNullElse(warnedAt, List.of());
         waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
     }
 
@@ -64,6 +70,8 @@ public record Activity(
                 blockedSince,
                 failures,
                 warnings,
+                warnedAt,
+                trouble,
                 waitsFor,
                 caughtUpRevision,
                 job);

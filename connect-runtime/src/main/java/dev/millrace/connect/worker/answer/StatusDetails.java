@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.answer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param current whether all states are the outcome of the latest config and restart request
  * @param lag of a whole sink; null if unknown
+ * @param trouble the worst of its parts; null while its records get through
  */
 public record StatusDetails(
         String name,
@@ -18,19 +20,25 @@ public record StatusDetails(
         boolean current,
         Part connector,
         List<Part> tasks,
-        @Nullable Long lag) {
+        @Nullable Long lag,
+        @Nullable Trouble trouble) {
     /** Returns the sum of the tasks' lags; null unless all tasks poll, since only then they measure it. */
     public @Nullable Long measuredLag() {
         long sum = 0;
         for (Part task : tasks) {
             Long own = task.activity().flow().lag();
             boolean alive = task.state() == RunState.RUNNING || task.state() == RunState.PAUSED;
-            if (own == null || !alive || task.activity().blockedSince() != null) {
+            if (own == null || !alive || task.activity().blockedSince() != null || isStalled(task)) {
                 return null;
             }
             sum += own;
         }
         return tasks.isEmpty() ? null : sum;
+    }
+
+    private static boolean isStalled(Part task) {
+        Trouble trouble = task.activity().trouble();
+        return trouble != null && trouble.state() == Trouble.State.STALLED;
     }
 
     /** Returns the records of all tasks since their last start. */
@@ -60,7 +68,7 @@ public record StatusDetails(
     }
 
     public StatusDetails withLag(@Nullable Long total) {
-        return new StatusDetails(name, type, current, connector, tasks, total);
+        return new StatusDetails(name, type, current, connector, tasks, total, trouble);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,15 @@ public final class WithoutMessages {
                 details.current(),
                 of(details.connector()),
                 details.tasks().stream().map(WithoutMessages::of).toList(),
-                details.lag());
+                details.lag(),
+                of(details.trouble()));
+    }
+
+    /** The cause of a stall is the worker's own words. */
+    public static @Nullable Trouble of(@Nullable Trouble trouble) {
+        return trouble == null || trouble.state() == Trouble.State.STALLED
+                ? trouble
+                : trouble.withCause(text(trouble.cause()));
     }
 
     private static StatusDetails.Part of(StatusDetails.Part part) {
@@ -82,6 +91,8 @@ public final class WithoutMessages {
                         .map(failure -> new Activity.Failure(failure.at(), failure.workerId(), text(failure.error())))
                         .toList(),
                 texts(activity.warnings()),
+                activity.warnedAt(),
+                of(activity.trouble()),
                 activity.waitsFor(),
                 activity.caughtUpRevision(),
                 activity.job());

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ public record WorkerProgress(
      * @param warnings of the connector and all its tasks, since the worker's start
      * @param declaredTopics the topics that a source's tasks have named in their metric {@code topics}
      * @param remaining the sum of their metrics {@code records-remaining}; -1 unless all have an estimate
+     * @param trouble null while its records get through
      */
     public record Connector(
             String name,
@@ -29,7 +31,8 @@ public record WorkerProgress(
             Counts counts,
             List<String> warnings,
             Set<String> declaredTopics,
-            long remaining) {}
+            long remaining,
+            @Nullable Trouble trouble) {}
 
     /**
      * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.group;
 
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.group.Announcement;
@@ -59,7 +60,7 @@ public final class GroupMember implements WorkerGroup {
     private volatile @Nullable Consumer<?, ?> consumer;
     private volatile @Nullable String error;
     private double heartbeats;
-    private long contactMs;
+    private volatile long contactMs;
 
     /** @param connection the consumer's settings for the connection, with group.id and group.instance.id */
     public GroupMember(
@@ -218,6 +219,11 @@ public final class GroupMember implements WorkerGroup {
     @Override
     public boolean isCutOff() {
         return cutOffError().equals(error);
+    }
+
+    @Override
+    public @Nullable Trouble trouble() {
+        return isCutOff() ? new Trouble(Trouble.State.STALLED, cutOffError(), contactMs) : null;
     }
 
     private String cutOffError() {

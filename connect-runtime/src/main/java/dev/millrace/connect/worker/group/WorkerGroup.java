@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.group;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.plan.Work;
 import java.util.Set;
@@ -28,6 +29,11 @@ public interface WorkerGroup extends AutoCloseable {
 
     /** Returns whether this worker has lost its group because the brokers don't answer. The known states are then out of date. */
     boolean isCutOff();
+
+    /** Returns the trouble of all parts while this worker is cut off; otherwise null. */
+    default @Nullable Trouble trouble() {
+        return null;
+    }
 
     /** Returns the reason why this worker can't be a member, or null. */
     @Nullable

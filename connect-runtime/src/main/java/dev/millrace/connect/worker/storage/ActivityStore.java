@@ -26,6 +26,7 @@ public final class ActivityStore implements StorageLog.Reader {
 
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();
+    private final Map<WorkId, Activity> own = new ConcurrentHashMap<>();
 
     /** @param topic null to keep this worker's activity in memory only */
     public ActivityStore(@Nullable String topic) {
@@ -34,6 +35,16 @@ public final class ActivityStore implements StorageLog.Reader {
 
     public Activity of(WorkId id) {
         return activities.getOrDefault(id, Activity.NONE);
+    }
+
+    /** Like {@link #of}, but current for this worker's parts also while the brokers take no records. */
+    public Activity latest(WorkId id) {
+        return own.getOrDefault(id, of(id));
+    }
+
+    /** @param activity null when the part has left this worker */
+    public void onOwn(WorkId id, @Nullable Activity activity) {
+        own.compute(id, (key, old) -> activity);
     }
 
     /** @param activity null to remove it */

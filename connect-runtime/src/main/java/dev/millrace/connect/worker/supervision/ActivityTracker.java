@@ -1,13 +1,17 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +22,14 @@ final class ActivityTracker {
     private static final int FAILURES_MAX = 10;
     private static final int ERROR_LENGTH_MAX = 500;
 
+    /** Warnings this close to a failure are about it, and end with the run. */
+    private static final long LAST_WORDS_MS = 2_000;
+
     private final UnaryOperator<String> hideSecrets;
     private final Deque<Activity.Failure> failures;
+    private final HealthWatch health;
+    private final Map<String, Long> warnedAt = new HashMap<>();
+    private @Nullable PluginThread watched;
     private Activity.Flow flow;
     private @Nullable TaskCounters sampled;
     private long sampledAtMs;
@@ -31,6 +41,7 @@ final class ActivityTracker {
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
+        this.health = new HealthWatch(inherited.trouble(), this::shown);
         this.caughtUpRevision = inherited.caughtUpRevision();
     }
 
@@ -42,6 +53,14 @@ final class ActivityTracker {
     }
 
     Activity of(Supervisor run, long nowMs) {
+        if (watched != null && !watched.equals(run.thread()) && run.restarts() > 0 && !failures.isEmpty()) {
+            long beforeMs = failures.getLast().at() - LAST_WORDS_MS;
+            run.thread().inheritWarnings(watched, warning -> warnedAt.getOrDefault(warning, nowMs) < beforeMs);
+        }
+        watched = run.thread();
+        Trouble trouble = health.look(run.thread(), nowMs);
+        List<String> warnings = run.thread().warnings();
+        warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;
         if (run.thread() instanceof TaskThread task) {
@@ -63,7 +82,11 @@ final class ActivityTracker {
                 run.restartAtMs(),
                 nowMs - busySinceMs >= BLOCKED_MS_MIN ? busySinceMs : null,
                 List.copyOf(failures),
-                run.thread().warnings(),
+                warnings,
+                warnings.stream()
+                        .map(warning -> warnedAt.computeIfAbsent(warning, first -> nowMs))
+                        .toList(),
+                trouble,
                 waitsFor,
                 caughtUpRevision,
                 job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()));
@@ -80,14 +103,15 @@ final class ActivityTracker {
             long nowHandled =
                     (job == null ? counters.out() : job.steps()) + counters.skipped() + counters.deadLettered();
             long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
-            String error = counters.lastError();
+            String error = health.isClear() ? counters.lastRecordError() : counters.lastError();
+            String earlier = health.isClear() ? null : flow.lastError();
             flow = new Activity.Flow(
                     records,
                     Math.round((records - flow.records()) * 10_000.0 / (nowMs - sampledAtMs)) / 10.0,
                     job == null ? counters.failed() + counters.malformed() : job.failed(),
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
-                    error == null ? flow.lastError() : shown(error));
+                    error == null ? earlier : shown(error));
             handled = nowHandled;
             sampledAtMs = nowMs;
         }

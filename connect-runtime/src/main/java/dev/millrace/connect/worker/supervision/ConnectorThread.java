@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.Work;
@@ -88,6 +89,11 @@ public final class ConnectorThread extends PluginThread {
         return target == TargetState.RUNNING && !tasksMade && failure() == null;
     }
 
+    @Override
+    boolean isResting() {
+        return target != TargetState.RUNNING;
+    }
+
     void moveTo(TargetState wanted) {
         target = wanted;
         signal.raise();
@@ -107,14 +113,15 @@ public final class ConnectorThread extends PluginThread {
         Plugin plugin = host.plugin(plan.config());
         host.standInNotice(plan.config()).ifPresent(notice -> {
             LOG.warn("connector={} {}", plan.name(), notice);
-            addWarning(LOG.getName(), notice);
+            addWarning(LOG.getName(), notice, null);
         });
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             Connector connector = plugin.newInstance(Connector.class);
+            var metrics = new HealthMetrics(host.metrics(plan.name(), held), vitals());
             connector.initialize(
                     connector instanceof SourceConnector
-                            ? new Source(host.offsets(plan, held), host.metrics(plan.name(), held))
-                            : new Sink(host.metrics(plan.name(), held)));
+                            ? new Source(host.offsets(plan, held), metrics)
+                            : new Sink(metrics));
             boolean started = false;
             Map<String, String> resolved = plan.config();
             try {

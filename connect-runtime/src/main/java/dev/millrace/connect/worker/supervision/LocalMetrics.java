@@ -1,8 +1,11 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
@@ -10,14 +13,16 @@ import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerMetrics;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.group.WorkerGroup;
+import dev.millrace.connect.worker.storage.ActivityStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Reads the {@link WorkerMetrics} from memory. It asks no broker and calls no connector. Any thread. */
-public record LocalMetrics(Reconciler reconciler, WorkerGroup group) {
+public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivityStore activities) {
 
     /** Leaves out the parts of deleted connectors, which may take a while to stop. */
     public WorkerMetrics of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
@@ -44,7 +49,24 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group) {
                         new WorkerMetrics.Connector(plan.name(), type, className, thread.version(), thread.state()));
             }
         }
-        return new WorkerMetrics(group.isRebalancing(), group.generation(), connectors, tasks, restarts);
+        return new WorkerMetrics(group.isRebalancing(), group.generation(), connectors, tasks, restarts, troubles(image));
+    }
+
+    private Map<String, Trouble> troubles(PlanImage image) {
+        Map<String, Trouble> troubles = new HashMap<>();
+        for (WorkId id : reconciler.runs().keySet()) {
+            Trouble trouble = activities.latest(id).trouble();
+            if (trouble != null && image.contains(id)) {
+                troubles.merge(id.connector(), trouble, BinaryOperator.minBy(Trouble.WORST_FIRST));
+            }
+        }
+        Trouble ofWorker = group.trouble();
+        if (ofWorker != null) {
+            image.connectors().values().stream()
+                    .filter(plan -> plan.target() == TargetState.RUNNING)
+                    .forEach(plan -> troubles.putIfAbsent(plan.name(), ofWorker));
+        }
+        return troubles;
     }
 
     private static WorkerMetrics.Task task(TaskThread task, ConnectorType type) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of the connectors and tasks that run on this worker. */
 public record LocalProgress(
-        Map<WorkId, Supervisor> runs, Function<String, ConnectorLedger> ledgers, UnaryOperator<String> hideSecrets) {
+        Map<WorkId, Supervisor> runs, Function<String, ConnectorLedger> ledgers, StatusView statuses, UnaryOperator<String> hideSecrets) {
 
     public WorkerProgress of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
         List<WorkerProgress.Connector> connectors = new ArrayList<>();
@@ -130,7 +130,8 @@ public record LocalProgress(
                 tasks.stream()
                         .mapToLong(TaskCounters::remaining)
                         .reduce((one, other) -> one < 0 || other < 0 ? -1 : one + other)
-                        .orElse(-1));
+                        .orElse(-1),
+                statuses.trouble(plan));
     }
 
     private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {

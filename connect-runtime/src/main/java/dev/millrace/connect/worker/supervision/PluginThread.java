@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.Work;
 import dev.millrace.connect.plan.WorkId;
@@ -8,9 +9,12 @@ import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.task.Warnings;
 import dev.millrace.connect.worker.answer.RunState;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +33,7 @@ public abstract class PluginThread {
     private final ConnectorPlan plan;
     private final ConnectorLedger ledger;
     private final Warnings warnings = new Warnings();
+    private final Vitals vitals = new Vitals();
     private final Runnable onChange;
     private volatile boolean stopWanted;
     private volatile boolean abandoned;
@@ -37,6 +42,7 @@ public abstract class PluginThread {
     private volatile RunState state = RunState.UNASSIGNED;
     private volatile @Nullable Throwable failure;
     private volatile @Nullable String version;
+    private volatile @Nullable Thread running;
 
     /** @param onChange called after a change of state and at the thread's end; must not block */
     PluginThread(Work work, ConnectorPlan plan, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
@@ -58,12 +64,13 @@ public abstract class PluginThread {
                 () -> run(askVersion),
                 id.namesTask() ? "task-thread-" + id.taskId() : "connector-thread-" + id.connector());
         thread.setDaemon(true);
+        running = thread;
         thread.start();
     }
 
     private void run(Supplier<@Nullable String> askVersion) {
         try {
-            WarningCapture.begin(this::addWarning);
+            WarningCapture.beginWithErrors(this::addWarning);
             version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
@@ -79,9 +86,36 @@ public abstract class PluginThread {
     }
 
     /** Shows a warning in the status, and in the summary of a run. */
-    final void addWarning(String logger, String line) {
-        warnings.add(logger, line);
-        ledger.warnings().add(logger, line);
+    final void addWarning(String logger, String line, @Nullable Throwable thrown) {
+        warnings.add(logger, line, thrown);
+        ledger.warnings().add(logger, line, thrown);
+    }
+
+    /** Keeps warnings of the run whose failure has led to this one: they may tell of lost records. */
+    final void inheritWarnings(PluginThread failed, Predicate<String> wanted) {
+        warnings.addAll(failed.warnings, wanted);
+    }
+
+    /** Removes the warnings about an outage that had these causes. */
+    final void endOutage(Collection<String> causes) {
+        warnings.endOutage(causes);
+        ledger.warnings().endOutage(causes);
+    }
+
+    final Vitals vitals() {
+        return vitals;
+    }
+
+    /** Returns whether the user wants no records from it. */
+    abstract boolean isResting();
+
+    /** Returns whether the thread waits for a time or for work, rather than for a socket, a lock or the result of a request. */
+    final boolean sleeps() {
+        Thread thread = running;
+        return thread != null
+                && (thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING)
+                && Stream.of(thread.getStackTrace())
+                        .noneMatch(frame -> frame.getClassName().contains("Future"));
     }
 
     /** Keeps the first failure; later ones may follow from it. */

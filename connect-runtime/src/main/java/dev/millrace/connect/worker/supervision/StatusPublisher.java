@@ -125,6 +125,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
         current.forEach((id, run) -> publish(id, run, publishedOf(id), clock.millis()));
         published.forEach((id, last) -> {
             if (!current.containsKey(id)) {
+                storage.activities().onOwn(id, null);
                 release(id, last.status);
             }
         });
@@ -139,12 +140,14 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
 
     private void publish(WorkId id, Supervisor run, Published last, long nowMs) {
         if (run.isLeaving() && !isStoredAsOwn(id)) {
+            storage.activities().onOwn(id, null);
             return;
         }
         RunState state = run.thread().state();
         var status = new StatusStore.Status(
                 state, workerId, trace(run.thread().failure()), run.thread().version());
         Activity activity = last.tracker.of(run, nowMs);
+        storage.activities().onOwn(id, activity);
         // During an outage of the brokers, only changes of state are queued.
         boolean settled = last.write.isDone() && nowMs - last.writtenAtMs >= INTERVAL_MS;
         boolean newStatus = !status.equals(last.status)

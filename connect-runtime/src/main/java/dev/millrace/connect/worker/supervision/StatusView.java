@@ -1,7 +1,9 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
@@ -14,7 +16,10 @@ import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers requests for the status of connectors and tasks, wherever they run. Any thread. */
 public record StatusView(WorkerStorage storage, WorkerGroup group, String workerId, InstantSource clock) {
@@ -69,7 +74,19 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
                 status.tasks().stream()
                         .map(task -> part(new WorkId(status.name(), task.id()), task.state(), task.workerId()))
                         .toList(),
-                null);
+                null,
+                trouble(plan));
+    }
+
+    /** Returns the worst trouble of a connector and its tasks; null while their records get through. */
+    public @Nullable Trouble trouble(ConnectorPlan plan) {
+        Stream<@Nullable Trouble> ofParts = Stream.concat(
+                        Stream.of(WorkId.of(plan.name())), plan.tasks().stream().map(WorkId::of))
+                .map(id -> storage.activities().latest(id).trouble());
+        return Stream.concat(ofParts, Stream.ofNullable(plan.target() == TargetState.RUNNING ? group.trouble() : null))
+                .filter(Objects::nonNull)
+                .min(Trouble.WORST_FIRST)
+                .orElse(null);
     }
 
     private boolean isCurrent(WorkId id) {
@@ -82,7 +99,7 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
     }
 
     private StatusDetails.Part part(WorkId id, RunState state, String owner) {
-        Activity activity = storage.activities().of(id);
+        Activity activity = storage.activities().latest(id);
         Long progressMs = activity.flow().lastProgressAt();
         return new StatusDetails.Part(
                 id.namesTask() ? id.task() : null,

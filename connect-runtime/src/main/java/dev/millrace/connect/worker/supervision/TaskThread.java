@@ -52,7 +52,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     TaskThread(Desired.Task task, Parts parts, ConnectorLedger ledger, InstantSource clock, Runnable onChange) {
         super(Work.of(task.id(), task.plan()), task.plan(), ledger, clock, onChange);
         this.counters = new TaskCounters(
-                ledger, DeadLetterSettings.topicsOfMalformedInput(task.plan().config()));
+                ledger, DeadLetterSettings.topicsOfMalformedInput(task.plan().config()), vitals());
         this.task = task;
         this.parts = parts;
         this.pauseWanted = task.paused();
@@ -91,6 +91,11 @@ public final class TaskThread extends PluginThread implements TaskClock {
     }
 
     public boolean pauseWanted() {
+        return pauseWanted;
+    }
+
+    @Override
+    boolean isResting() {
         return pauseWanted;
     }
 

@@ -30,8 +30,13 @@ public final class WarningCapture extends Handler {
             "dev.millrace.connect.task.",
             "dev.millrace.connect.worker.");
 
-    private static final InheritableThreadLocal<@Nullable BiConsumer<String, String>> OWNER =
+    private static final InheritableThreadLocal<@Nullable Owner> OWNER =
             new InheritableThreadLocal<>();
+
+    /** Receives the warnings of a thread. Must not block. */
+    public interface Owner {
+        void onWarning(String logger, String line, @Nullable Throwable thrown);
+    }
 
     private final Formatter messages = new SimpleFormatter();
 
@@ -43,6 +48,10 @@ public final class WarningCapture extends Handler {
      * @param owner receives the name of the logger and the line; must not block
      */
     public static void begin(BiConsumer<String, String> owner) {
+        beginWithErrors((logger, line, thrown) -> owner.accept(logger, line));
+    }
+
+    static void beginWithErrors(Owner owner) {
         Logger root = Logger.getLogger("");
         synchronized (INSTANCE) {
             if (!List.of(root.getHandlers()).contains(INSTANCE)) {
@@ -61,19 +70,20 @@ public final class WarningCapture extends Handler {
         if (record.getLevel().intValue() < Level.WARNING.intValue()) {
             return;
         }
-        BiConsumer<String, String> owner = OWNER.get();
+        Owner owner = OWNER.get();
         String logger = String.valueOf(record.getLoggerName());
         if (owner == null || NO_PLUGINS.stream().anyMatch(logger::startsWith)) {
             return;
         }
         Throwable thrown = record.getThrown();
         String text = messages.formatMessage(record) + (thrown == null ? "" : ": " + Failures.reason(thrown));
-        owner.accept(
+        owner.onWarning(
                 logger,
                 KnownSecrets.OF_PROCESS
                         .hide(text)
                         .replaceAll("\\s*\\R\\s*", " ")
-                        .strip());
+                        .strip(),
+                thrown);
     }
 
     @Override

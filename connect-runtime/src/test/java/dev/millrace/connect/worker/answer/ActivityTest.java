@@ -19,6 +19,8 @@ class ActivityTest {
             List.of(),
             List.of(),
             null,
+            List.of(),
+            null,
             null);
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,7 @@ class WithoutMessagesTest {
 
     @Test
     void leaves_no_message_in_the_details_of_a_status() {
+        var trouble = new Trouble(Trouble.State.RETRYING, TRACE, 1);
         var activity = new Activity(
                 RunState.FAILED,
                 1,
@@ -55,13 +57,15 @@ class WithoutMessagesTest {
                 null,
                 List.of(new Activity.Failure(1, "w:1", TRACE)),
                 List.of("Rounded " + RECORD),
+                List.of(1L),
+                trouble,
                 List.of(),
                 null,
                 null);
         var part = new StatusDetails.Part(0, RunState.FAILED, "w:1", null, activity);
 
         StatusDetails shown =
-                WithoutMessages.of(new StatusDetails("sink", ConnectorType.SINK, true, part, List.of(part), null));
+                WithoutMessages.of(new StatusDetails("sink", ConnectorType.SINK, true, part, List.of(part), null, trouble));
 
         assertThat(shown.toString()).doesNotContain(RECORD);
         assertThat(shown.records()).isEqualTo(77);

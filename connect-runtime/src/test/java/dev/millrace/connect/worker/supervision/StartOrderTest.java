@@ -55,6 +55,8 @@ class StartOrderTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        null,
+                        List.of(),
                         revision,
                         null));
     }

@@ -1,5 +1,6 @@
 package dev.millrace.cli.deploy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.cli.TextTable;
@@ -7,6 +8,7 @@ import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,10 +21,14 @@ import org.jspecify.annotations.Nullable;
 public record DeploymentDescription(String deployment, List<Part> parts) {
     private static final List<String> TYPES = List.of("source", "job", "sink");
 
+    private static final List<String> WORST_FIRST =
+            List.of("FAILED", "RETRYING", "STALLED", "RESTARTING", "UNASSIGNED", "PAUSED", "STOPPED", "RUNNING");
+
     /**
      * A connector or job, with the sums over its tasks since their last start.
      *
-     * @param state FAILED if one of its tasks has failed
+     * @param state that of its trouble, if it has one
+     * @param trouble null while its records get through
      * @param lag null if unknown
      * @param failures the number of recent failures of the connector and its tasks
      */
@@ -36,6 +42,8 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
             @Nullable Long lag,
             long failedRecords,
             int failures,
+            @Nullable Trouble trouble,
+            List<Condition.Warning> warnings,
             Status status) {
 
         /** @param details the answer of {@code GET /connectors/{name}/status/details} */
@@ -44,11 +52,12 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                     .valueStream()
                     .map(task -> task.path("activity"))
                     .toList();
+            Condition condition = Condition.ofConnector(details);
             return new Part(
                     status.name(),
                     details.path("type").asText(status.type()),
                     target,
-                    status.failures().isEmpty() ? status.connector().state() : "FAILED",
+                    condition.state(status),
                     sum(tasks, "records"),
                     sum(tasks, "records_per_second"),
                     details.hasNonNull("lag") ? details.path("lag").asLong() : null,
@@ -57,7 +66,14 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                             + tasks.stream()
                                     .mapToInt(task -> task.path("failures").size())
                                     .sum(),
+                    condition.trouble(),
+                    condition.warnings(),
                     status);
+        }
+
+        /** Returns whether its records don't get through. */
+        public boolean hasTrouble() {
+            return trouble != null || !status.failures().isEmpty();
         }
 
         private static long sum(List<JsonNode> activities, String figure) {
@@ -98,6 +114,15 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
         return parts;
     }
 
+    /** Returns the state of the worst part. */
+    @JsonProperty
+    public String state() {
+        return parts.stream()
+                .map(Part::state)
+                .min(Comparator.comparingInt(WORST_FIRST::indexOf))
+                .orElse("");
+    }
+
     public List<String> lines(boolean traces) {
         var table = new TextTable(List.of(
                 "part", "type", "state", "tasks", "records", "per second", "lag", "failed records", "failures"));
@@ -113,13 +138,20 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                     Objects.toString(part.lag(), ""),
                     Long.toString(part.failedRecords()),
                     Integer.toString(part.failures())));
+            List<String> notes = new Condition(part.trouble(), part.warnings())
+                    .lines(part.status().failures().isEmpty());
+            if (!notes.isEmpty()) {
+                errors.add("");
+                errors.add(part.name() + ":");
+                notes.forEach(line -> errors.add("  " + line));
+            }
             for (Status.Part failed : part.status().failures()) {
                 errors.add("");
                 errors.add(part.name() + ", " + part.status().label(failed) + ":");
                 failed.errorLines(traces).forEach(line -> errors.add("  " + line));
             }
         }
-        List<String> lines = new ArrayList<>(List.of("deployment " + deployment, ""));
+        List<String> lines = new ArrayList<>(List.of("deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
         lines.addAll(table.render().lines().toList());
         lines.addAll(errors);
         return lines;

@@ -7,6 +7,7 @@ import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.console.connectors.Traces;
@@ -52,6 +53,10 @@ public record Description(
         List<String> lines = new ArrayList<>();
         lines.add(name + ": " + status.type() + ", target state " + target
                 + (deployment == null ? "" : ", deployment " + deployment));
+        Trouble trouble = details == null ? null : Condition.ofConnector(details).trouble();
+        if (trouble != null) {
+            lines.add(trouble.line());
+        }
         lines.add("");
         config.forEach((setting, value) -> {
             if (!(status.isJob() && setting.equals(StateSetting.NAME))) { // A long outline for programs.
@@ -71,11 +76,9 @@ public record Description(
                         header.stream().map(column -> cell(part, column)).toList()));
         lines.addAll(table.render().lines().toList());
         for (Status.Part part : status.parts()) {
-            List<String> notes = failures(part, traces);
-            detailsOf(part)
-                    .path("activity")
-                    .path("warnings")
-                    .forEach(warning -> notes.add("warning: " + warning.asText()));
+            List<String> failures = failures(part, traces);
+            List<String> notes = new ArrayList<>(condition(part).lines(status.tasks().size() > 1 && !status.failures().contains(part)));
+            notes.addAll(condition(part).trouble() == null ? 0 : 1, failures);
             if (!notes.isEmpty()) {
                 lines.add("");
                 lines.add(status.label(part) + ":");
@@ -91,7 +94,7 @@ public record Description(
         JsonNode job = task.path("activity").path("job");
         return switch (column) {
             case "part" -> status.label(part);
-            case "state" -> state(part, job.path("phase").asText(PROCESSING));
+            case "state" -> condition(part).stateOr(state(part, job.path("phase").asText(PROCESSING)));
             case "worker" -> part.workerId();
             case "records" -> whole(flow.path("records"));
             case "per second" -> whole(flow.path("records_per_second"));
@@ -137,11 +140,16 @@ public record Description(
         if (activity.hasNonNull("blocked_since")) {
             lines.add("blocked since " + time(activity.path("blocked_since")));
         }
-        if (activity.path("flow").hasNonNull("last_error")) {
+        JsonNode lastError = activity.path("flow").path("last_error");
+        if (lastError.isTextual() && !lastError.equals(activity.at("/trouble/cause"))) {
             lines.add("last failed record: "
-                    + Traces.plain(activity.path("flow").path("last_error").asText()));
+                    + Traces.plain(lastError.asText()));
         }
         return lines;
+    }
+
+    private Condition condition(Status.Part part) {
+        return Condition.ofActivity(detailsOf(part).path("activity"));
     }
 
     private JsonNode detailsOf(Status.Part part) {

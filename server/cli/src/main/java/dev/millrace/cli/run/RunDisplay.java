@@ -1,6 +1,7 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.cli.progress.ProgressBar;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Completion;
 import dev.millrace.pipeline.graph.Progress;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Shows the progress, the warnings and the repeated queries of a run. Not thread-safe. */
+/** Shows the progress, the troubles, the warnings and the repeated queries of a run. Not thread-safe. */
 final class RunDisplay {
     /** A shorter run has its warnings in the summary only. */
     private static final long WARNINGS_AFTER_MS = 20_000;
@@ -22,6 +23,7 @@ final class RunDisplay {
     private final boolean finite;
     private final ProgressBar bar;
     private final Set<String> shownWarnings = new HashSet<>();
+    private Map<String, Trouble> troubles = Map.of();
 
     /** @param finite whether the run ends by itself */
     RunDisplay(Console console, List<LiveView> views, long startedMs, boolean finite) {
@@ -39,12 +41,25 @@ final class RunDisplay {
         if (showsWarnings(nowMs)) {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
         }
+        showChanges(progress.troubles());
         Optional<Completion> completion = finite ? Completion.of(progress) : Optional.empty();
         console.progress(
                 completion
                         .map(share -> bar.line(share.done(), share.total(), nowMs))
                         .orElseGet(() -> progress.line((nowMs - startedMs) / 1000.0)),
                 nowMs);
+    }
+
+    private void showChanges(Map<String, Trouble> current) {
+        current.forEach((part, trouble) -> {
+            if (!troubles.containsKey(part)) {
+                console.line("warning: " + part + ": " + trouble.line());
+            }
+        });
+        troubles.keySet().stream()
+                .filter(part -> !current.containsKey(part))
+                .forEach(part -> console.line(part + ": runs again"));
+        troubles = current;
     }
 
     boolean showsWarnings(long nowMs) {

@@ -1,6 +1,7 @@
 package dev.millrace.cli.survey;
 
 import dev.millrace.cli.deploy.DeploymentDescription;
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.topics.TopicSummary;
 import dev.millrace.server.TerminalText;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topics the busiest first
  * @param groups those with the most lag first
- * @param parts the connectors and jobs, the failed ones first; null if no worker answers
+ * @param parts the connectors and jobs, those in trouble first; null if no worker answers
  */
 public record TopFrame(
         List<TopicSummary> topics,
@@ -26,6 +27,7 @@ public record TopFrame(
     private static final int TABLE_LINES = 3;
 
     private static final int NAME_COLUMNS_MIN = 12;
+    private static final int TROUBLES_MAX = 3;
 
     /** A table whose first column has names. */
     private record Table(List<String> header, int firstFigure, List<List<String>> rows) {
@@ -63,7 +65,7 @@ public record TopFrame(
                 ? null
                 : parts.stream()
                         .sorted(Comparator.comparing((DeploymentDescription.Part part) ->
-                                        !part.state().equals("FAILED"))
+                                        !part.hasTrouble())
                                 .thenComparingLong(part -> -part.recordsPerSecond())
                                 .thenComparing(DeploymentDescription.Part::name))
                         .toList();
@@ -77,6 +79,7 @@ public record TopFrame(
         int[] counts = new int[tables.size()];
         List<String> lines = new ArrayList<>(List.of(totals()));
         lines.addAll(TopicText.troubles(topics));
+        lines.addAll(troubles());
         int left = height - lines.size() - TABLE_LINES * tables.size();
         for (int row = 0; row < height; row++) {
             for (int i = 0; i < counts.length; i++) {
@@ -94,6 +97,17 @@ public record TopFrame(
                 .limit(Math.max(0, height))
                 .map(line -> TerminalText.clip(line, columns))
                 .toList();
+    }
+
+    private List<String> troubles() {
+        List<String> lines = new ArrayList<>();
+        for (DeploymentDescription.Part part : Objects.requireNonNullElse(parts, List.<DeploymentDescription.Part>of())) {
+            Trouble trouble = part.trouble();
+            if (trouble != null && lines.size() < TROUBLES_MAX) {
+                lines.add(TerminalText.line(part.name() + ": " + trouble.line()));
+            }
+        }
+        return lines;
     }
 
     private String totals() {
@@ -114,8 +128,8 @@ public record TopFrame(
                         ? "no worker answers"
                         : Cells.count(parts.size(), "part") + ", "
                                 + parts.stream()
-                                        .filter(part -> part.state().equals("FAILED"))
-                                        .count() + " failed");
+                                        .filter(DeploymentDescription.Part::hasTrouble)
+                                        .count() + " failing");
     }
 
     private List<Table> tables(int rowsMax) {

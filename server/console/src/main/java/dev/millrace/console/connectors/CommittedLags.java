@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
  * Counts the lags of sinks from their commits. Each costs several requests, so one call reads for a limited time, and the next
  * continues with the remaining sinks. Any thread.
  */
-final class CommittedLags {
+public final class CommittedLags {
     private final ConnectWorker worker;
     private final Supplier<List<String>> sinks;
     private final Duration timeMax;
     private final Deque<String> due = new ArrayDeque<>();
     private final Map<String, Long> lags = new HashMap<>();
 
-    CommittedLags(ConnectWorker worker, Supplier<List<String>> sinks, Duration timeMax) {
+    public CommittedLags(ConnectWorker worker, Supplier<List<String>> sinks, Duration timeMax) {
         this.worker = worker;
         this.sinks = sinks;
         this.timeMax = timeMax;
     }
 
-    synchronized Map<String, Long> read() {
+    public synchronized Map<String, Long> read() {
         List<String> wanted = sinks.get();
         lags.keySet().retainAll(Set.copyOf(wanted));
         if (due.isEmpty()) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rate in records per second
  * @param lag null for a source, and while it is unknown
- * @param error the cause of a failure or a stall
+ * @param error the cause of a trouble
+ * @param since the start of that trouble
  * @param deployment the pipeline or other deployment that owns the connector
  */
 public record ConnectorRow(
@@ -27,6 +28,7 @@ public record ConnectorRow(
         long failedRecords,
         int warnings,
         @Nullable String error,
+        @Nullable Long since,
         @Nullable String deployment) {
 
     public static final Orders<ConnectorRow> ORDERS = new Orders<>(ConnectorRow::name)
@@ -54,6 +56,7 @@ public record ConnectorRow(
                         .mapToInt(part -> part.activity().warnings().size())
                         .sum(),
                 health.state().isTrouble() ? health.cause() : null,
+                health.since(),
                 deployment);
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.console.connectors;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
@@ -8,7 +9,6 @@ import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.WithoutMessages;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,19 +17,18 @@ import org.jspecify.annotations.Nullable;
  * The state of a connector or job, which is that of its worst task.
  *
  * @param cause one line; null for a state that explains itself
+ * @param since the start of a trouble, in milliseconds since 1970
  */
-public record Health(State state, @Nullable String cause) {
-
-    /** A task that retries after an error is stalled after this time without a record. */
-    private static final long STALLED_MS = 10_000;
+public record Health(State state, @Nullable String cause, @Nullable Long since) {
 
     private static final int CAUSE_LENGTH_MAX = 1_000;
 
-    private static final String BLOCKED = "A call of its plugin does not return";
+
 
     /** From the worst to the best. */
     public enum State {
         FAILED,
+        RETRYING,
         STALLED,
         RESTARTING,
         UNASSIGNED,
@@ -43,12 +42,16 @@ public record Health(State state, @Nullable String cause) {
 
         /** Returns whether records don't move although they should. */
         public boolean isTrouble() {
-            return this == FAILED || this == STALLED;
+            return this == FAILED || this == RETRYING || this == STALLED;
         }
 
         public boolean isResting() {
             return this == PAUSED || this == STOPPED;
         }
+    }
+
+    public Health(State state, @Nullable String cause) {
+        this(state, cause, null);
     }
 
     /** @param labels gives the name that users know for a connector */
@@ -57,7 +60,11 @@ public record Health(State state, @Nullable String cause) {
         if (target == TargetState.STOPPED) {
             return new Health(State.STOPPED, null);
         }
-        Stream<Health> failures = Failure.in(status).stream().map(failure -> failed(failure.cause()));
+        Trouble trouble = details.trouble();
+        Long since = trouble == null ? null : trouble.since();
+        Stream<Health> failures = Stream.concat(
+                Failure.in(status).stream().map(failure -> failed(failure.cause(), since)),
+                Stream.ofNullable(trouble).map(own -> new Health(State.valueOf(own.state().name()), own.cause(), since)));
         Stream<Health> others = target == TargetState.PAUSED
                 ? Stream.of(new Health(State.PAUSED, null))
                 : Stream.concat(details.tasks().stream(), Stream.of(details.connector()))
@@ -69,14 +76,16 @@ public record Health(State state, @Nullable String cause) {
 
     /** Returns the health without the message of an error. The causes of the other states are the console's own words. */
     public Health withoutMessage() {
-        return state.isTrouble() && !BLOCKED.equals(cause)
-                ? new Health(state, WithoutMessages.textOrNull(cause))
+        return state == State.FAILED || state == State.RETRYING
+                ? new Health(state, WithoutMessages.textOrNull(cause), since)
                 : this;
     }
 
-    private static Health failed(String cause) {
+    private static Health failed(String cause, @Nullable Long since) {
         return new Health(
-                State.FAILED, cause.length() > CAUSE_LENGTH_MAX ? cause.substring(0, CAUSE_LENGTH_MAX) + "…" : cause);
+                State.FAILED,
+                cause.length() > CAUSE_LENGTH_MAX ? cause.substring(0, CAUSE_LENGTH_MAX) + "…" : cause,
+                since);
     }
 
     private static Health of(StatusDetails.Part part, UnaryOperator<String> labels) {
@@ -101,15 +110,6 @@ public record Health(State state, @Nullable String cause) {
                     ? new Health(State.WAITING, "Waits for the topic " + String.join(", ", job.missingTopics()))
                     : new Health(State.valueOf(job.phase().name()), null);
         }
-        Activity.Flow flow = part.activity().flow();
-        String error = flow.lastError();
-        if (part.activity().blockedSince() != null) {
-            return new Health(State.STALLED, BLOCKED);
-        }
-        boolean behind = Objects.requireNonNullElse(flow.lag(), 0L) > 0;
-        boolean still = Objects.requireNonNullElse(part.msSinceProgress(), STALLED_MS) >= STALLED_MS;
-        return error != null && behind && still
-                ? new Health(State.STALLED, Traces.plain(error))
-                : new Health(State.RUNNING, null);
+        return new Health(State.RUNNING, null);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param state that of its worst part
  * @param states the number of parts in each state
  * @param types the number of sources, sinks and jobs
- * @param troubles the first of the parts that have failed or are stalled
+ * @param troubles the first of the parts whose records don't get through
  * @param readPerSecond of its sources
  * @param writtenPerSecond of its sinks
  * @param lag of the parts whose lag is known; null without any

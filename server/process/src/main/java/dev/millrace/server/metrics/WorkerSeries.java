@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,7 @@ public final class WorkerSeries {
         series.reportConnectors();
         series.reportTaskCounts();
         series.reportTasks();
+        series.reportTroubles();
         ConnectorSeries.report(worker, sink);
         JobSeries.report(worker, sink);
     }
@@ -107,6 +110,17 @@ public final class WorkerSeries {
                         .deadLetters());
         reportFlow(ConnectorType.SOURCE, "source_task_source_record_", "poll", "write");
         reportFlow(ConnectorType.SINK, "sink_task_sink_record_", "read", "send");
+    }
+
+    /** Jobs are among them, so that one alert covers all parts. */
+    private void reportTroubles() {
+        Family has = sink.gauge("millrace_connector_trouble", "1 while its records don't get through, else 0.", "connector");
+        Set<String> connectors = new TreeSet<>(worker.restarts().keySet());
+        connectors.addAll(worker.troubles().keySet());
+        connectors.forEach(name -> has.add(worker.troubles().containsKey(name) ? 1 : 0, name));
+        Family since = sink.gauge(
+                "millrace_connector_trouble_start_time_seconds", "The start of its trouble, since 1970.", "connector", "state");
+        worker.troubles().forEach((name, trouble) -> since.add(trouble.since() / 1000.0, name, text(trouble.state())));
     }
 
     private void reportFlow(ConnectorType type, String stem, String read, String written) {

@@ -2,6 +2,7 @@ package dev.millrace.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
@@ -19,7 +20,7 @@ class WorkerSeriesTest {
         var sink = new TextSink(text);
         Map<String, WorkerMetrics.Restarts> restarts =
                 Map.of(task.id().connector(), new WorkerMetrics.Restarts(task.type(), 9));
-        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(task), restarts), sink);
+        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(task), restarts, Map.of()), sink);
         sink.flush();
         return text.toString().lines().filter(line -> !line.startsWith("#")).toList();
     }
@@ -45,6 +46,21 @@ class WorkerSeriesTest {
     }
 
     @Test
+    void reports_a_trouble_also_without_a_task_as_on_a_worker_that_is_cut_off() {
+        var text = new StringWriter();
+        var sink = new TextSink(text);
+        var troubles = Map.of("out", new Trouble(Trouble.State.STALLED, "no brokers", 7_000));
+
+        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(), Map.of(), troubles), sink);
+        sink.flush();
+
+        assertThat(text.toString().lines())
+                .contains(
+                        "millrace_connector_trouble{connector=\"out\"} 1",
+                        "millrace_connector_trouble_start_time_seconds{connector=\"out\",state=\"stalled\"} 7");
+    }
+
+    @Test
     void reports_a_job_with_its_phase_and_without_a_lag_that_is_unknown() {
         var figures = new JobFigures(
                 JobFigures.Phase.RESTORING,
@@ -65,6 +81,7 @@ class WorkerSeriesTest {
                         new TaskId("sum", 0), ConnectorType.JOB, RunState.RUNNING, records, figures)))
                 .filteredOn(line -> line.startsWith("millrace_"))
                 .containsExactlyInAnyOrder(
+                        "millrace_connector_trouble{connector=\"sum\"} 0",
                         "millrace_job_state{job_name=\"sum\",task=\"0\",state=\"restoring\"} 1",
                         "millrace_job_processed_records_total{job_name=\"sum\",task=\"0\"} 20",
                         "millrace_job_written_records_total{job_name=\"sum\",task=\"0\"} 7",

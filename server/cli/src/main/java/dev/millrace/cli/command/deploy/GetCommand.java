@@ -1,6 +1,8 @@
 package dev.millrace.cli.command.deploy;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.cli.TextTable;
+import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.cli.command.Command;
@@ -8,7 +10,9 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.RestCommand;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.deploy.Condition;
 import dev.millrace.cli.deploy.Masking;
+import dev.millrace.connect.health.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +27,9 @@ public final class GetCommand extends RestCommand {
             String type,
             String state,
             @Nullable String deployment,
-            List<Status.Part> tasks) {}
+            List<Status.Part> tasks,
+            @Nullable Trouble trouble,
+            List<Condition.Warning> warnings) {}
 
     @Override
     public String name() {
@@ -37,7 +43,7 @@ public final class GetCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Lists these connectors, the parts of these pipelines, or all, with their states.";
+        return "Lists these connectors, the parts of these pipelines, or all, with their states, troubles and warnings.";
     }
 
     @Override
@@ -49,22 +55,28 @@ public final class GetCommand extends RestCommand {
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
         var masking = new Masking(client);
+        var connectors = new Connectors(client);
         List<Row> rows = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         var table = new TextTable(List.of("name", "type", "state", "tasks", "deployment"));
         SelectionOptions.select(invocation, client).forEach((name, membership) -> {
             Status status = masking.status(name);
-            rows.add(new Row(name, status.type(), status.connector().state(), membership.deployment(), status.tasks()));
+            var condition = Condition.ofConnector(connectors.details(name).orElse(MissingNode.getInstance()));
+            String state = condition.state(status);
+            rows.add(new Row(name, status.type(), state, membership.deployment(), status.tasks(), condition.trouble(), condition.warnings()));
+            condition.lines().forEach(line -> notes.add(name + ": " + line));
             table.add(List.of(
                     name,
                     status.type(),
-                    status.connector().state(),
+                    state,
                     status.taskStates(),
                     Objects.requireNonNullElse(membership.deployment(), "")));
         });
-        return new Result(
-                rows,
-                rows.isEmpty()
-                        ? List.of("no connectors")
-                        : table.render().lines().toList());
+        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        if (!notes.isEmpty()) {
+            lines.add("");
+            lines.addAll(notes);
+        }
+        return new Result(rows, rows.isEmpty() ? List.of("no connectors") : lines);
     }
 }

@@ -1,6 +1,7 @@
 import {
   ActionButton, api, breakable, Code, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
+import { troubleText } from './shared.js';
 
 /** @typedef {import('./shared.js').Details} Details */
 /** @typedef {import('./shared.js').Part} Part */
@@ -18,17 +19,19 @@ const labelOf = (task, { whole, part }) => task === null || task === undefined ?
 const sum = (parts, figure) => parts.reduce((total, part) => total + Number(figure(part.activity) ?? 0), 0);
 
 /**
- * Returns the state, or the phase in which a job's instance does not process yet.
+ * Returns the state: that of a trouble, or the phase in which a job's instance does not process yet.
  * @param {Part} part
  */
-const stateOf = ({ state, activity: { job } }) => state === 'RUNNING' && job && job.phase !== 'PROCESSING' ? job.phase : state;
+const stateOf = ({ state, activity: { job, trouble } }) =>
+  trouble?.state ?? (state === 'RUNNING' && job && job.phase !== 'PROCESSING' ? job.phase : state);
 
 /**
  * Says why a part moves no records, and when it restarts.
  * @param {Part} part
  */
-function remarks({ activity: { waits_for: awaited, blocked_since: blockedMs, next_restart_at: restartMs, restarts, job } }) {
+function remarks({ activity: { waits_for: awaited, blocked_since: blockedMs, next_restart_at: restartMs, restarts, job, trouble } }) {
   return [
+    trouble && `${troubleText(trouble)}.`,
     job?.missing_topics.length && `Waits for input topics that don't exist: ${job.missing_topics.join(', ')}.`,
     awaited.length > 0 && `Waits for ${awaited.join(', ')} to catch up.`,
     blockedMs !== null && `Blocked in a call that began ${format.ago(blockedMs)}.`,
@@ -90,8 +93,9 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
   const nouns = job ? JOB : CONNECTOR;
   const noun = nouns.part.toLowerCase();
   const warnings = parts.flatMap(({ id, state, activity }) => [
-    ...activity.warnings.map(text => ({ origin: labelOf(id, nouns), text })),
-    ...activity.flow.last_error && state !== 'FAILED'
+    ...activity.warnings.map((text, i) =>
+      ({ origin: labelOf(id, nouns) + (i < activity.warned_at.length ? `, ${format.time(activity.warned_at[i])}` : ''), text })),
+    ...activity.flow.last_error && state !== 'FAILED' && activity.flow.last_error !== activity.trouble?.cause
       ? [{ origin: `${labelOf(id, nouns)}, last error of a record or write`, text: activity.flow.last_error }] : [],
   ]);
   const recent = pastFailures.map(({ task, timeMs, worker, error }) =>
@@ -104,6 +108,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
         <strong>${labelOf(task, nouns)} has failed:</strong> ${cause}
         ${trace !== cause && html`<details><summary>Stack trace</summary><${Code} text=${trace} /></details>`}
       <//>`)}
+    ${failures.length === 0 && row.error && html`<${Notice} tone="warn"><strong>${troubleText(row)}:</strong> ${row.error}<//>`}
     ${warnings.length > 0 && html`
       <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}
     <${Tiles}>

@@ -1,4 +1,4 @@
-import { html, loadStyles, Notice, useEffect, useState } from '../../ui/index.js';
+import { format, html, loadStyles, Notice, useEffect, useState } from '../../ui/index.js';
 
 await loadStyles(import.meta.resolve('./connectors.css'));
 
@@ -18,6 +18,7 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  * @property {Numeric} failedRecords
  * @property {number} warnings
  * @property {string | null} error
+ * @property {number | null} since the start of the trouble that the error is the cause of
  * @property {string | null} deployment
  */
 /**
@@ -29,6 +30,7 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  * @property {{
  *   flow: {records: Numeric, records_per_second: Numeric, failed_records: Numeric, lag: Numeric | null, last_error: string | null},
  *   restarts: number, next_restart_at: number | null, blocked_since: number | null, warnings: string[], waits_for: string[],
+ *   warned_at: number[], trouble: {state: string, cause: string, since: number} | null,
  *   job?: {phase: string, missing_topics: string[], produced: Numeric, dropped: Record<'late' | 'unmatched' | 'invalid', Numeric>}}} activity
  */
 /**
@@ -41,6 +43,15 @@ await loadStyles(import.meta.resolve('./connectors.css'));
  * @property {{task: number | null, timeMs: number, worker: string, error: string}[]} pastFailures
  * @property {string[]} topics
  */
+
+/**
+ * Returns a text such as Retrying since 2026-01-05 02:10:00.
+ * @param {{state: string, since: number | null}} trouble
+ */
+export function troubleText({ state, since }) {
+  const word = state === 'FAILED' ? 'Failing' : state.charAt(0) + state.slice(1).toLowerCase();
+  return since === null ? word : `${word} since ${format.time(since)}`;
+}
 
 /**
  * Returns a plugin's name without its package and its usual ending.

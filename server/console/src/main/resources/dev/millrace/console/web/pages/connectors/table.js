@@ -1,5 +1,5 @@
 import { breakable, figure, format, href, html, PagedTable, Status, Tile, Tiles } from '../../ui/index.js';
-import { pluginLabel } from './shared.js';
+import { pluginLabel, troubleText } from './shared.js';
 
 /** @typedef {import('./shared.js').Row} Row */
 /** @typedef {{all: number, running: number, failed: number, resting: number}} Counts */
@@ -15,7 +15,7 @@ const COLUMNS = [
   {
     key: 'name', label: 'Name', sortable: true, class: 'breaks', render: row => html`
       <a href=${href([row.type === 'job' ? 'jobs' : 'connectors', row.name])}>${breakable(row.name)}</a>
-      ${row.error && html`<span class="clamp small toned bad">${row.error}</span>`}`,
+      ${row.error && html`<span class="clamp small toned bad">${troubleText(row)}: ${row.error}</span>`}`,
   },
   { key: 'state', label: 'State', sortable: true, render: row => html`<${Status} state=${row.state} />` },
   { key: 'plugin', label: 'Plugin', sortable: true, secondary: true, class: 'muted nowrap', render: row => pluginLabel(row.plugin) },

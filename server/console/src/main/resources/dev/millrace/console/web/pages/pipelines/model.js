@@ -7,7 +7,7 @@ import { format, href } from '../../ui/index.js';
  * @property {'source' | 'job' | 'sink'} type
  * @property {string} plugin
  * @property {string | null} group
- * @property {{state: string, cause: string | null}} health
+ * @property {{state: string, cause: string | null, since: number | null}} health
  * @property {{records: number, recordsPerSecond: number, lag: number | null, failedRecords: number, lastError: string | null}} throughput
  * @property {string[]} workers
  * @property {string[]} warnings
@@ -54,7 +54,9 @@ import { format, href } from '../../ui/index.js';
  */
 
 /** @type {Record<string, import('../../ui/badge.js').Tone | undefined>} */
-const TONES = { FAILED: 'bad', STALLED: 'warn', RESTARTING: 'warn', UNASSIGNED: 'warn', RUNNING: 'good', PAUSED: 'neutral', STOPPED: 'neutral' };
+const TONES = {
+  FAILED: 'bad', RETRYING: 'warn', STALLED: 'warn', RESTARTING: 'warn', UNASSIGNED: 'warn', RUNNING: 'good', PAUSED: 'neutral', STOPPED: 'neutral',
+};
 
 /** @param {string} state */
 export const toneOf = state => TONES[state] ?? 'info';

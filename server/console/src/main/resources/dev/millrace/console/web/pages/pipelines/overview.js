@@ -1,4 +1,5 @@
 import { Command, command, Empty, format, href, html, LocalTable, PageHeader, Status, useApi } from '../../ui/index.js';
+import { troubleText } from '../connectors/shared.js';
 import { Current } from './current.js';
 import { partsOf, pipelineLink, stateOf, titleOf, toneOf } from './model.js';
 import PipelinePage from './pipeline.js';
@@ -21,7 +22,7 @@ function troubles({ name, troubles: parts }) {
   return parts.length > 0 && parts.map(part => html`
     <p class="truncate" title=${part.health.cause}>
       <a href=${pipelineLink(name, { part: part.name })}>${part.label}</a>${': '}
-      <span class="toned ${toneOf(part.health.state)}">${part.health.cause}</span>
+      <span class="toned ${toneOf(part.health.state)}">${troubleText(part.health)}: ${part.health.cause}</span>
     </p>`);
 }
 

@@ -2,7 +2,7 @@ import { ConnectorHistory } from '../../ui/history.js';
 import {
   Badge, Button, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
-import { pluginLabel } from '../connectors/shared.js';
+import { pluginLabel, troubleText } from '../connectors/shared.js';
 import { LiveRecords } from '../records/live-records.js';
 import { isDeadLetters, sizeText, toneOf } from './model.js';
 import { partId, topicId } from './pipeline-graph.js';
@@ -84,7 +84,7 @@ function PartPanel({ part, pipeline: { topics, local } }) {
   const link = html`<${Button} icon=${type === 'job' ? 'job' : 'connector'} href=${href([type === 'job' ? 'jobs' : 'connectors', name])}>Open the ${type}<//>`;
   return html`
     <${Frame} id=${partId(name)} title=${part.label} link=${link} status=${html`<${Status} state=${health.state} tone=${toneOf(health.state)} />`}>
-      ${health.cause && html`<${Notice} tone=${toneOf(health.state)}>${health.cause}<//>`}
+      ${health.cause && html`<${Notice} tone=${toneOf(health.state)}>${health.since !== null && `${troubleText(health)}: `}${health.cause}<//>`}
       ${throughput.lastError && !health.cause && html`<${Notice} tone="warn">Last error: ${throughput.lastError}<//>`}
       ${part.warnings.map(warning => html`<${Notice} tone="warn">${warning}<//>`)}
       <${Records} figures=${figures} choices=${[...passing, ...at('rejecters', 'set aside in')]} />

@@ -21,9 +21,10 @@ const inWords = state => state.charAt(0) + state.slice(1).toLowerCase();
 function partNode({ name, label, type, plugin, health, throughput }) {
   const { recordsPerSecond, records, lag, failedRecords } = throughput;
   const tone = toneOf(health.state);
+  const since = health.since === null ? '' : ` for ${format.duration(Math.max(1, Math.round((Date.now() - health.since) / 1000)) * 1000)}`;
   const state = health.state === 'RUNNING'
     ? html`<span title=${plugin}>${type === 'job' ? `Job · ${plugin}` : pluginLabel(plugin)}</span>`
-    : html`<span class="node-state" title=${health.cause}>${health.state === 'WAITING' ? health.cause : inWords(health.state)}</span>`;
+    : html`<span class="node-state" title=${health.cause}>${health.state === 'WAITING' ? health.cause : inWords(health.state)}${since}</span>`;
   const body = html`
     ${state}
     <span class="node-figures">

@@ -16,12 +16,13 @@ await loadStyles(import.meta.resolve('./pipelines.css'));
 
 /** @param {{summary: Summary}} props */
 function Troubles({ summary: { troubles, states } }) {
-  const more = (states.FAILED ?? 0) + (states.STALLED ?? 0) - troubles.length;
+  const more = (states.FAILED ?? 0) + (states.RETRYING ?? 0) + (states.STALLED ?? 0) - troubles.length;
   return troubles.length > 0 && html`
     <${Notice} tone=${toneOf(troubles[0].health.state)}>
       ${troubles.map(({ name, label, health }) => html`
         <p key=${name} class="trouble clamp" title=${health.cause}>
-          <strong>${label} ${health.state === 'FAILED' ? 'has failed' : 'is stalled'}:</strong> ${health.cause}
+          <strong>${label} ${health.state === 'FAILED' ? 'has failed' : `is ${health.state.toLowerCase()}`}:</strong> ${health.cause}
+          ${health.since !== null && html`<span class="muted"> Since ${format.time(health.since)}.</span>`}
         </p>`)}
       ${more > 0 && html`<p class="muted">and ${format.count(more, 'more part')}</p>`}
     <//>`;

@@ -1,0 +1,101 @@
+package dev.millrace.connect.worker.supervision;
+
+import dev.millrace.connect.health.HealthState;
+import dev.millrace.connect.health.Symptoms;
+import dev.millrace.connect.health.Symptoms.Evidence;
+import dev.millrace.connect.health.Symptoms.Standstill;
+import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.task.Failures;
+import dev.millrace.connect.worker.answer.RunState;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Shows the runs of a connector or task to its {@link HealthState}, and ends the warnings of an outage with it. One thread. */
+final class HealthWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
+
+    /** A start may read much before its first record. */
+    private static final long START_MS_MAX = 30_000;
+
+    private static final int CAUSES_MAX = 20;
+
+    private final HealthState health;
+    private final UnaryOperator<String> shown;
+
+    /** The errors of the present trouble. */
+    private final Set<String> causes = new HashSet<>();
+
+    /** @param shown makes an error fit for the status */
+    HealthWatch(@Nullable Trouble inherited, UnaryOperator<String> shown) {
+        this.health = new HealthState(inherited);
+        this.shown = shown;
+    }
+
+    /** Returns the part's trouble; null while it is healthy. */
+    @Nullable
+    Trouble look(PluginThread thread, long nowMs) {
+        Trouble before = health.trouble();
+        health.onLook(symptoms(thread, nowMs), nowMs);
+        if (!health.isClear()) {
+            thread.vitals().requestEvidence();
+        } else if (!causes.isEmpty()) {
+            thread.endOutage(causes);
+            causes.clear();
+        }
+        Trouble trouble = health.trouble();
+        if (before == null && trouble != null && trouble.state() != Trouble.State.FAILED) {
+            LOG.warn("Records don't get through: {} cause={}", thread.work().id(), trouble.cause());
+        } else if (before != null && trouble == null) {
+            LOG.info("The trouble has ended: {} lastedMs={}", thread.work().id(), nowMs - before.since());
+        }
+        return trouble;
+    }
+
+    boolean isClear() {
+        return health.isClear();
+    }
+
+    private Symptoms symptoms(PluginThread thread, long nowMs) {
+        Vitals vitals = thread.vitals();
+        Throwable failure = thread.failure();
+        String setback = noted(vitals.takeSetback());
+        Evidence evidence = thread instanceof ConnectorThread && thread.state() == RunState.RUNNING
+                ? Evidence.REACHED
+                : vitals.evidence();
+        return new Symptoms(
+                noted(failure == null ? null : Failures.reason(failure)),
+                thread.isResting(),
+                noted(vitals.outage()),
+                evidence == Evidence.PASSED ? null : setback,
+                standstill(thread, nowMs),
+                evidence);
+    }
+
+    private @Nullable String noted(@Nullable String error) {
+        String cause = error == null ? null : shown.apply(error.replaceAll("\\s*\\R\\s*", " "));
+        if (cause != null && causes.size() < CAUSES_MAX) {
+            causes.add(cause);
+        }
+        return cause;
+    }
+
+    /** The wait of the part's own thread comes first: it makes the other threads wait too. */
+    private static Standstill standstill(PluginThread thread, long nowMs) {
+        return Objects.requireNonNullElse(ownWait(thread, nowMs), thread.vitals().standstill(nowMs));
+    }
+
+    private static @Nullable Standstill ownWait(PluginThread thread, long nowMs) {
+        long sinceMs = thread.busySinceMs();
+        boolean starts = thread.state() == RunState.UNASSIGNED;
+        Vitals.Call call = starts ? Vitals.Call.START : thread.vitals().call();
+        boolean overdue = nowMs - sinceMs >= (starts ? START_MS_MAX : HealthState.STALL_MS);
+        return overdue && !(call == Vitals.Call.POLL && thread.sleeps()) ? new Standstill(call.cause(), sinceMs) : null;
+    }
+}
