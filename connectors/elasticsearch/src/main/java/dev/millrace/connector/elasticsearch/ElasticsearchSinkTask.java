@@ -11,6 +11,7 @@ import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.values.ValueText;
 import java.io.IOException;
 import java.util.Collection;
@@ -66,7 +67,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
                 new ChangeMaker(config.documentRules()),
                 refusals,
                 new Refusals(context.errantRecordReporter(), config.invalid()),
-                new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, refusals),
+                new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, refusals, Contact.shownIn(() -> context.pluginMetrics())),
                 new DeliveredOffsets(config, refusals, warnings));
     }
 

@@ -7,6 +7,7 @@ import dev.millrace.connector.elasticsearch.source.IndexMonitor;
 import dev.millrace.connector.elasticsearch.source.SourceSettings;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.values.SettingException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ public final class ElasticsearchSourceConnector extends SourceConnector {
     private record Running(Map<String, String> settings, Rest rest, IndexMonitor monitor) {}
 
     private @Nullable Running running;
+    private @Nullable Contact contact;
 
     @Override
     public String version() {
@@ -72,10 +74,14 @@ public final class ElasticsearchSourceConnector extends SourceConnector {
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
         Rest rest = new Rest(config.connection());
+        if (contact == null) { // A resume starts the connector again, with the same metrics.
+            contact = Contact.shownIn(() -> context().pluginMetrics());
+        }
         IndexMonitor monitor = new IndexMonitor(
                 config.connector() + "-indexes",
                 new IndexLookup(rest, config.indexes()),
                 config.indexPollIntervalMs(),
+                contact,
                 () -> context().requestTaskReconfiguration());
         running = new Running(Map.copyOf(settings), rest, monitor);
         monitor.start();

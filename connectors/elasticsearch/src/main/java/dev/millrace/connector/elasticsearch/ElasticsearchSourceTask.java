@@ -9,6 +9,7 @@ import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class ElasticsearchSourceTask extends SourceTask {
                 .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
         ReadingThread reading = new ReadingThread(
-                config.connector() + "-read", readers, config.connection().retries(), warnings);
+                config.connector() + "-read", readers, config.connection().retries(), warnings, Contact.shownIn(() -> context.pluginMetrics()));
         running = new Running(rest, reading, context.transactionContext());
         registerMetric(reading);
         reading.start();

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.storage.store.OutageWarning;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -69,7 +67,7 @@ class FailingStoreTest {
     }
 
     @Test
-    void each_task_warns_once_of_an_outage() throws IOException {
+    void each_task_asks_for_a_retry_in_an_outage_and_names_the_cause() throws IOException {
         Worker worker = workerOf(exchange -> {
             exchange.sendResponseHeaders(502, -1);
             exchange.close();
@@ -77,17 +75,14 @@ class FailingStoreTest {
         SinkTask sink = worker.start(new JsonLinesSinkConnector(), "s3://absent/out");
         SourceTask source = worker.start(new JsonLinesSourceConnector(), "s3://absent/in", "follow", true);
 
-        try (var warnings = new LoggedWarnings(OutageWarning.class)) {
+        try {
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatThrownBy(() -> sink.put(Worker.records(List.of(Map.of("id", 1)))))
-                        .isInstanceOf(RetriableException.class);
-                assertThatThrownBy(source::poll).isInstanceOf(RetriableException.class);
+                        .isInstanceOf(RetriableException.class)
+                        .hasMessageContainingAll("s3://absent", "the store answers 502");
+                assertThatThrownBy(source::poll).isInstanceOf(RetriableException.class)
+                        .hasMessageContainingAll("s3://absent", "the store answers 502");
             }
-
-            assertThat(warnings.lines())
-                    .filteredOn(line -> line.contains("s3://absent"))
-                    .hasSize(2)
-                    .allMatch(line -> line.contains("the store answers 502"));
         } finally {
             sink.stop();
             source.stop();

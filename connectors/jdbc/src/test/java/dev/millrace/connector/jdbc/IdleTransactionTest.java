@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
+import dev.millrace.connector.values.Contact;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +28,7 @@ class IdleTransactionTest {
     @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
     void the_successor_writes_and_the_lost_worker_commits_nothing(TestDatabase kind) {
         try (TestSink sink = TestSink.on(kind);
-                Database lost = Database.connect(new JdbcSinkConfig(sink.settings()).connection(), 500)) {
+                Database lost = Database.connect(new JdbcSinkConfig(sink.settings()).connection(), 500, new Contact())) {
             JdbcSinkTask successor = start(sink, kind, 500);
             var written = new AtomicBoolean();
 

@@ -9,6 +9,7 @@ import dev.millrace.connector.social.source.feed.Backoff;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
+import dev.millrace.connector.values.Contact;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,8 @@ public final class SocialSourceTask extends SourceTask {
                 offset == null ? null : Cursor.fromOffset(offset),
                 new RecordWriter(config, feed.partition(), buffer),
                 new Backoff(random),
-                time);
+                time,
+                Contact.shownIn(() -> context.pluginMetrics()));
         var thread = new Thread(() -> read(reader), config.connectorName() + "-feed");
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((ended, error) -> buffer.fail(

@@ -115,8 +115,8 @@ public final class AvroConverter implements Converter, Versioned {
     /** Millrace's worker skips no record for these two, which it knows by Kafka's superclasses of their causes. */
     private static ConnectException registryFailure(KafkaException cause) {
         if (cause instanceof RegistryUnavailableException) {
-            // Workers retry without a word. Millrace's shows a plugin's warnings in the status, and during a run.
-            LOG.warn("{}", cause.getMessage());
+            // Kafka's workers retry without a word.
+            LOG.info("{}", cause.getMessage());
             return new RetriableException(cause.getMessage(), cause);
         }
         return new ConnectException(cause.getMessage(), cause);

@@ -16,9 +16,6 @@ public final class ConnectionConfig {
 
         private static final long BACKOFF_MS_MAX = 60_000;
 
-        /** The number of failures in a row at which the user is warned. Fewer are routine. */
-        public static final int FAILURES_TO_WARN = 4;
-
         /**
          * Returns the pause before the next attempt. It doubles with each failure.
          *

@@ -6,6 +6,7 @@ import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig.Retries;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Statuses;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
+import dev.millrace.connector.values.Contact;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.elasticsearch.client.ResponseException;
@@ -22,11 +23,13 @@ final class Attempts {
     private static final int DOUBTFUL_MAX = 5;
 
     private final Retries retries;
+    private final Contact contact;
     private int failures;
     /** The number of answers in a row that may be wrong. */
     private int doubtful;
 
-    Attempts(Retries retries) {
+    Attempts(Retries retries, Contact contact) {
+        this.contact = contact;
         this.retries = retries;
     }
 
@@ -45,6 +48,9 @@ final class Attempts {
     }
 
     void progressed() {
+        if (failures > 0) {
+            contact.onSuccess(this);
+        }
         failures = 0;
         doubtful = 0;
     }
@@ -85,9 +91,7 @@ final class Attempts {
         }
         long pauseMs = retries.pauseMs(failures, ThreadLocalRandom.current().nextDouble());
         LOG.info("Sending again: failures={} pauseMs={} error={}", failures, pauseMs, error);
-        if (failures == Retries.FAILURES_TO_WARN) {
-            LOG.warn("Elasticsearch takes no documents, and the sink waits until this is resolved: {}", error);
-        }
+        contact.onRetry(this, "Elasticsearch takes no documents: " + error);
         Thread.sleep(pauseMs);
     }
 }

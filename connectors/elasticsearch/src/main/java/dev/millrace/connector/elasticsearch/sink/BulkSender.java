@@ -8,6 +8,7 @@ import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ final class BulkSender {
     private final ElasticsearchClient client;
     private final Indexes indexes;
     private final Attempts attempts;
+    private final Contact contact;
     private final boolean requiresAlias;
     private final boolean namesIndexByFields;
     private final Refusals refusals;
@@ -40,10 +42,12 @@ final class BulkSender {
             Indexes indexes,
             ElasticsearchSinkConfig config,
             Refusals refusals,
+            Contact contact,
             Consumer<Delivery> finished) {
         this.client = client;
         this.indexes = indexes;
-        this.attempts = new Attempts(config.connection().retries());
+        this.attempts = new Attempts(config.connection().retries(), contact);
+        this.contact = contact;
         this.requiresAlias = config.requiresAlias();
         this.namesIndexByFields = config.documentRules().index().hasFields();
         this.refusals = refusals;
@@ -82,7 +86,7 @@ final class BulkSender {
         while (!left.isEmpty()) {
             List<BulkResponseItem> items;
             try {
-                items = client.bulk(BulkRequests.of(left, requiresAlias)).items();
+                items = request(left);
             } catch (ElasticsearchException | IOException e) {
                 if (Attempts.status(e) == TOO_LARGE) {
                     sendHalves(left);
@@ -92,6 +96,15 @@ final class BulkSender {
                 continue;
             }
             left = handle(left, items);
+        }
+    }
+
+    private List<BulkResponseItem> request(List<Document> documents) throws IOException {
+        contact.onRequest(this);
+        try {
+            return client.bulk(BulkRequests.of(documents, requiresAlias)).items();
+        } finally {
+            contact.onRequestEnd(this);
         }
     }
 

@@ -4,6 +4,7 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
+import dev.millrace.connector.values.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,14 +36,14 @@ public final class BulkWriter implements AutoCloseable {
     private int nextLane;
     private long waitedNs;
 
-    public BulkWriter(ElasticsearchClient client, Indexes indexes, ElasticsearchSinkConfig config, Refusals refusals) {
+    public BulkWriter(ElasticsearchClient client, Indexes indexes, ElasticsearchSinkConfig config, Refusals refusals, Contact contact) {
         limits = config.bulk();
         recordBytesMin = Math.max(1, limits.bufferedBytes() / limits.buffered());
         roomBytes = Math.min(limits.bufferedBytes(), recordBytesMin * limits.buffered());
         room = new Semaphore(roomBytes);
         for (int i = 0; i < limits.inFlight(); i++) {
             lanes.add(new Lane(
-                    new BulkSender(client, indexes, config, refusals, this::finish),
+                    new BulkSender(client, indexes, config, refusals, contact, this::finish),
                     config.connector() + "-bulk-" + i));
         }
         lanes.forEach(lane -> lane.thread.start());

@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.source;
 
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -19,14 +20,15 @@ public final class IndexMonitor implements AutoCloseable {
     private final IndexLookup lookup;
     private final long intervalMs;
     private final Runnable onChange;
+    private final Contact contact;
     private final Thread thread;
     private final CountDownLatch firstLookup = new CountDownLatch(1);
 
     private volatile @Nullable List<Shard> shards;
-    private boolean isFailing;
 
     /** @param onChange called when there are other shards than before */
-    public IndexMonitor(String name, IndexLookup lookup, long intervalMs, Runnable onChange) {
+    public IndexMonitor(String name, IndexLookup lookup, long intervalMs, Contact contact, Runnable onChange) {
+        this.contact = contact;
         this.lookup = lookup;
         this.intervalMs = intervalMs;
         this.onChange = onChange;
@@ -42,7 +44,7 @@ public final class IndexMonitor implements AutoCloseable {
     public List<Shard> shards(long waitMs) {
         try {
             if (!firstLookup.await(waitMs, TimeUnit.MILLISECONDS)) {
-                LOG.warn("The cluster does not answer; tasks start when it does");
+                LOG.info("The cluster does not answer; tasks start when it does");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -58,6 +60,8 @@ public final class IndexMonitor implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             // The connector has stopped.
+        } finally {
+            contact.onSuccess(this);
         }
     }
 
@@ -73,13 +77,13 @@ public final class IndexMonitor implements AutoCloseable {
                 LOG.info("Indexes have changed: shards={}", found.size());
                 onChange.run();
             }
-            isFailing = false;
+            contact.onSuccess(this);
             return true;
         } catch (IOException | RuntimeException e) {
-            if (!isFailing && !Thread.currentThread().isInterrupted()) {
-                LOG.warn("Indexes can't be listed, and the source tries again: {}", e.toString());
+            if (!Thread.currentThread().isInterrupted()) {
+                LOG.info("Indexes can't be listed, and the source tries again: {}", e.toString());
+                contact.onRetry(this, "the indexes can't be listed: " + e);
             }
-            isFailing = true;
             return false;
         }
     }

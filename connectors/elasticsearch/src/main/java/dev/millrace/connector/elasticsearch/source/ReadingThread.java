@@ -3,6 +3,7 @@ package dev.millrace.connector.elasticsearch.source;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class ReadingThread implements AutoCloseable {
     private final List<ShardReader> readers;
     private final ConnectionConfig.Retries retries;
     private final Consumer<String> warnings;
+    private final Contact contact;
     private final BlockingQueue<Page> pages = new ArrayBlockingQueue<>(1);
     private final Map<ShardReader, Integer> failures = new HashMap<>();
     private final Thread thread;
@@ -38,7 +40,8 @@ public final class ReadingThread implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     public ReadingThread(
-            String name, List<ShardReader> readers, ConnectionConfig.Retries retries, Consumer<String> warnings) {
+            String name, List<ShardReader> readers, ConnectionConfig.Retries retries, Consumer<String> warnings, Contact contact) {
+        this.contact = contact;
         this.readers = readers;
         this.retries = retries;
         this.warnings = warnings;
@@ -93,22 +96,33 @@ public final class ReadingThread implements AutoCloseable {
     }
 
     private void read(ShardReader reader) throws InterruptedException {
+        contact.onRequest(this);
         try {
             reader.read(System::currentTimeMillis, page -> {
                 isCaughtUp = false;
-                failures.remove(reader);
+                onSuccess(reader);
+                contact.onRequestEnd(this);
                 pages.put(page);
+                contact.onRequest(this);
             });
-            failures.remove(reader);
+            onSuccess(reader);
         } catch (IOException e) {
             retry(reader, e);
+        } finally {
+            contact.onRequestEnd(this);
         }
+    }
+
+    private void onSuccess(ShardReader reader) {
+        failures.remove(reader);
+        contact.onSuccess(reader);
     }
 
     private void retry(ShardReader reader, IOException error) {
         String index = reader.shard().index();
         if (error instanceof RefusedException refused && refused.isForMissingIndex()) {
             warnings.accept("Index " + index + " is deleted or closed, so nothing more is read from it");
+            onSuccess(reader);
             reader.suspend(System.currentTimeMillis());
             return;
         }
@@ -134,10 +148,7 @@ public final class ReadingThread implements AutoCloseable {
                     "index " + index + ": given up after " + retries.max() + " retries (max.retries): " + error, error);
         }
         long pauseMs = retries.pauseMs(count, ThreadLocalRandom.current().nextDouble());
-        if (count == ConnectionConfig.Retries.FAILURES_TO_WARN) {
-            LOG.warn(
-                    "Index {} can't be read, and the source waits until this is resolved: {}", index, error.toString());
-        }
+        contact.onRetry(reader, "index " + index + " can't be read: " + error);
         LOG.info(
                 "Reading again: index={} shard={} failures={} pauseMs={} error={}",
                 index,

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.database;
 
+import dev.millrace.connector.values.Contact;
 import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -38,12 +39,14 @@ public final class Database implements AutoCloseable {
     private static final ReadWriteLock DEFINITIONS = new ReentrantReadWriteLock();
 
     private final ConnectionConfig config;
+    private final Contact contact;
     private final DatabaseThread thread;
     private final KeptConnection connection;
     private final Jdbi jdbi;
     private final @Nullable String limits;
 
-    private Database(ConnectionConfig config, int idleTimeoutMs) {
+    private Database(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
+        this.contact = contact;
         this.config = config;
         this.thread = new DatabaseThread(Thread.currentThread().getName() + "-database");
         this.connection = new KeptConnection(config, idleTimeoutMs);
@@ -59,12 +62,12 @@ public final class Database implements AutoCloseable {
      * @throws ConnectException in one line, when that is not possible with these settings
      */
     public static Database connect(ConnectionConfig config) {
-        return connect(config, 0);
+        return connect(config, 0, new Contact());
     }
 
     /** Connects with a limit for idle transactions, where the server has one; 0 for none. */
-    public static Database connect(ConnectionConfig config, int idleTimeoutMs) {
-        Database database = new Database(config, idleTimeoutMs);
+    public static Database connect(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
+        Database database = new Database(config, idleTimeoutMs, contact);
         boolean connected = false;
         try {
             database.connect();
@@ -91,12 +94,14 @@ public final class Database implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 work.run();
+                contact.onSuccess(this);
                 return;
             } catch (JdbiException e) {
                 if (!isTransient(e) || attempt >= config.attempts()) {
                     throw failed(failed, e);
                 }
-                LOG.warn(
+                contact.onRetry(this, failed + explain(e));
+                LOG.info(
                         "database not ready, tries again: attempt={} of={} error={}",
                         attempt,
                         config.attempts(),
@@ -111,10 +116,13 @@ public final class Database implements AutoCloseable {
     }
 
     private <T> T withHandle(HandleCallback<T, SQLException> work) {
+        contact.onRequest(this);
         try {
             return jdbi.withHandle(work);
         } catch (SQLException e) {
             throw new ConnectionException(e);
+        } finally {
+            contact.onRequestEnd(this);
         }
     }
 
@@ -172,6 +180,15 @@ public final class Database implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Notes that a long read has returned rows, so the database does not hang. */
+    public void onRows() {
+        contact.onPartialAnswer(this);
+    }
+
+    public Contact contact() {
+        return contact;
     }
 
     /** Returns whether a retry may help. */

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.values.TopicIds;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,7 +95,7 @@ public final class Sink implements AutoCloseable {
      * @throws ConnectException in one line, when the database can't be used with these settings
      */
     public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Host host) {
-        Database database = Database.connect(config.connection(), config.idleTimeoutMs());
+        Database database = Database.connect(config.connection(), config.idleTimeoutMs(), Contact.shownIn(() -> context.pluginMetrics()));
         try {
             return new Sink(config, context, host, database);
         } catch (RuntimeException e) {
@@ -197,11 +198,12 @@ public final class Sink implements AutoCloseable {
     private void check() {
         try {
             partitions.reload();
+            database.contact().onSuccess(this);
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {
                 throw e;
             }
-            LOG.debug("offsets not checked: error={}", database.explain(e));
+            database.contact().onRetry(this, FAILED + database.explain(e));
         }
         checkedMs = clockMs.getAsLong();
     }
@@ -219,7 +221,7 @@ public final class Sink implements AutoCloseable {
         boolean unlocked = reload() && endIdleTransactions();
         String reason = database.explain(failure);
         if (failures == 1) {
-            LOG.warn("The database has failed, and the sink tries again up to max.retries times: {}", reason);
+            LOG.info("The database has failed, and the sink tries again up to max.retries times: {}", reason);
         }
         // Another task may have ended the transaction that this one has waited for.
         boolean waited = failures == 1 && tookMs >= config.retryBackoffMs();
@@ -259,7 +261,11 @@ public final class Sink implements AutoCloseable {
             }
             return ended;
         } catch (JdbiException e) {
-            LOG.warn("idle transactions not checked: error={}", database.explain(e));
+            if (database.isTransient(e)) {
+                LOG.info("idle transactions not checked yet: error={}", database.explain(e));
+            } else {
+                LOG.warn("idle transactions not checked: error={}", database.explain(e));
+            }
             return false;
         }
     }

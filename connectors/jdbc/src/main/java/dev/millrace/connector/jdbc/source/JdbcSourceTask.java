@@ -4,12 +4,14 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.values.Contact;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.metrics.Gauge;
@@ -48,7 +50,8 @@ public final class JdbcSourceTask extends SourceTask {
     public void start(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
         registerMetrics(config.mode == SourceConfig.Mode.AUTO);
-        reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config));
+        Contact contact = Contact.shownIn(() -> context.pluginMetrics());
+        reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config, contact));
     }
 
     private void registerMetrics(boolean needsAllTopics) {
@@ -88,15 +91,19 @@ public final class JdbcSourceTask extends SourceTask {
         return thread;
     }
 
-    private void read(SourceConfig config) {
+    private void read(SourceConfig config, Contact contact) {
         InstantSource clock = InstantSource.system();
 
         try (HeapShare heap = new HeapShare(queue::isClosed, queue::awaitWorker);
-                Database database = Database.connect(config.connection)) {
+                Database database = Database.connect(config.connection, 0, contact)) {
             Relations relations = config.relationsOf(database);
             session = relations.session();
+            Consumer<List<SourceRecord>> batches = batch -> {
+                queue.put(batch);
+                database.onRows();
+            };
             ScanFactory factory =
-                    new ScanFactory(config, relations, heap, context.offsetStorageReader(), queue::put, clock);
+                    new ScanFactory(config, relations, heap, context.offsetStorageReader(), batches, clock);
             TableDiscovery discovery = new TableDiscovery(config, relations, factory);
             topics = discovery::topics;
             remainingRows = factory::remainingRows;

@@ -56,6 +56,7 @@ final class ScanScheduler {
         }
         if (!turnHasFailed) {
             failures = 0;
+            database.contact().onSuccess(this);
         }
         return discovery.sources().stream().mapToLong(Source::dueAtMs).reduce(searchAtMs, Math::min) - clock.millis();
     }
@@ -99,13 +100,9 @@ final class ScanScheduler {
         }
         long pauseMs = Math.min(
                 FIRST_PAUSE_MS << Math.min(failures++, Integer.SIZE), config.getLong(ConnectionConfig.BACKOFF_MS));
-        if (failures == 1) {
-            LOG.warn(
-                    "The database can't be read, and the source tries again; check the database if this lasts: {}",
-                    database.explain(failure));
-        } else {
-            LOG.info("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, database.explain(failure));
-        }
+        String error = database.explain(failure);
+        database.contact().onRetry(this, "the database can't be read: " + error);
+        LOG.info("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, error);
         return pauseMs;
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
+import dev.millrace.connector.values.Contact;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ public final class FeedReader {
     private final RecordWriter writer;
     private final Backoff backoff;
     private final Time time;
+    private final Contact contact;
     private final Deduplicator deduplicator;
     private boolean hasGap;
 
@@ -34,7 +36,9 @@ public final class FeedReader {
             @Nullable Cursor stored,
             RecordWriter writer,
             Backoff backoff,
-            Time time) {
+            Time time,
+            Contact contact) {
+        this.contact = contact;
         this.config = config;
         this.feed = feed;
         this.writer = writer;
@@ -51,14 +55,12 @@ public final class FeedReader {
      */
     public void run() throws InterruptedException {
         long workedMs = time.nowMs();
-        boolean hasWarned = false;
         while (true) {
             var attempt = new Attempt();
             DisconnectException end = attempt.read();
             hasGap = true;
             boolean hasWorked = attempt.hasWorked();
             if (hasWorked) {
-                hasWarned = false;
                 backoff.reset();
                 workedMs = time.nowMs();
             } else if (time.nowMs() - workedMs >= config.reconnectTimeoutMs()) {
@@ -67,13 +69,7 @@ public final class FeedReader {
                                 + end.getMessage() + "): check url and the network, or raise reconnect.timeout.ms");
             }
             long delayMs = backoff.nextDelayMs(end);
-            if (!hasWorked && !hasWarned) {
-                hasWarned = true;
-                LOG.warn(
-                        "No working connection to {} ({}); the task keeps trying, so check url and the network if this lasts",
-                        config.url(),
-                        end.getMessage());
-            }
+            contact.onRetry(this, "no working connection to " + config.url() + ": " + end.getMessage());
             LOG.info(
                     "Feed disconnected: connector={} url={} retryInMs={} error={}",
                     config.connectorName(),
@@ -92,11 +88,14 @@ public final class FeedReader {
         /** Reads one connection, and returns the reason for its end. */
         DisconnectException read() throws InterruptedException {
             deduplicator.onConnect();
+            contact.onRequest(FeedReader.this);
             try {
                 feed.read(hasGap ? deduplicator.cursor() : null, this);
                 return DisconnectException.network("the server closed the connection");
             } catch (DisconnectException e) {
                 return e;
+            } finally {
+                contact.onRequestEnd(FeedReader.this);
             }
         }
 
@@ -107,11 +106,14 @@ public final class FeedReader {
         @Override
         public void onOpen() {
             openedMs = time.nowMs();
+            contact.onRequestEnd(FeedReader.this);
+            contact.onSuccess(FeedReader.this);
             LOG.info("Feed connected: connector={} url={}", config.connectorName(), config.url());
         }
 
         @Override
         public void onPost(Post post, boolean replayed) throws InterruptedException {
+            contact.onPartialAnswer(FeedReader.this);
             if (deduplicator.add(post, replayed)) {
                 delivered = true;
                 writer.write(post, deduplicator.cursor());

@@ -62,7 +62,7 @@ public abstract class FileSinkConnector extends SinkConnector {
             if (needsStore || !(e instanceof UnavailableException)) {
                 throw new SettingException(outputSetting(), e.toString());
             }
-            LOG.warn("The output is not checked: {}", e.getMessage());
+            LOG.info("The output is not checked: {}", e.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.connector.storage.sink;
 
-import dev.millrace.connector.storage.store.OutageWarning;
 import dev.millrace.connector.values.TopicIds;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,10 +28,11 @@ public abstract class FileSinkTask extends SinkTask {
     private static final Logger LOG = LoggerFactory.getLogger(FileSinkTask.class);
 
     private static final long OUTAGE_PAUSE_MS = 5_000;
+    private static final long PROBE_INTERVAL_MS = 5_000;
 
     private final LongSupplier clockMs;
     private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
-    private final OutageWarning outage = new OutageWarning();
+    private long probedMs;
     private @Nullable TaskParts parts;
 
     protected FileSinkTask() {
@@ -56,6 +56,7 @@ public abstract class FileSinkTask extends SinkTask {
     public void start(Map<String, String> settings) {
         SinkFormat format = format(settings);
         SinkConfig config = format.config();
+        probedMs = clockMs.getAsLong();
         var memory = new MemoryLimit(format.writerBytes()
                 + config.compression().writerBytes()
                 + config.output().stagingBytes());
@@ -76,11 +77,8 @@ public abstract class FileSinkTask extends SinkTask {
         return Objects.requireNonNull(parts, "the task is not started");
     }
 
-    /** Warns of an outage, and returns the exception for the worker. */
     private ConnectException report(IOException failure) {
-        ConnectException explained = parts().format().config().output().explain(failure);
-        outage.onFailure(explained);
-        return explained;
+        return parts().format().config().output().explain(failure);
     }
 
     @Override
@@ -118,12 +116,32 @@ public abstract class FileSinkTask extends SinkTask {
                 waitMs = Math.min(waitMs, files.finishDue());
             }
             if (waitMs < Long.MAX_VALUE) {
+                maybeProbe();
                 context.timeout(waitMs); // Wakes the worker when the next file is due.
+            } else {
+                probedMs = clockMs.getAsLong();
             }
         } catch (IOException e) {
             context.timeout(OUTAGE_PAUSE_MS);
             throw report(e);
         }
+    }
+
+    /** Open files gather their rows without the store, so its outage would show only when they are finished. */
+    private void maybeProbe() throws IOException {
+        if (clockMs.getAsLong() - probedMs < PROBE_INTERVAL_MS) {
+            return;
+        }
+        SinkConfig config = parts().format().config();
+        try {
+            config.output().exists(config.manifestFolder());
+        } catch (IOException e) {
+            if (config.output().isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("The store has refused a look; finishing a file shows whether that matters", e);
+        }
+        probedMs = clockMs.getAsLong();
     }
 
     private PartitionOutput files(SinkRecord record) {

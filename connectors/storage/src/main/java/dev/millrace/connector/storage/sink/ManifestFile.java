@@ -64,7 +64,7 @@ final class ManifestFile {
             if (!output.isTransient(e)) {
                 throw e;
             }
-            LOG.warn("Partition taken over later: partition={} error={}", partition, e.getMessage());
+            LOG.info("Partition taken over later: partition={} error={}", partition, e.getMessage());
         }
     }
 

@@ -4,7 +4,6 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
-import dev.millrace.connector.storage.store.OutageWarning;
 import dev.millrace.connector.storage.store.UnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +53,6 @@ public abstract class FileSourceTask extends SourceTask {
     private @Nullable FileRecords current;
     private volatile boolean idle;
     private volatile long remainingRecords = -1;
-    private final OutageWarning outage = new OutageWarning();
     private long recordsRead;
     private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
@@ -135,7 +133,6 @@ public abstract class FileSourceTask extends SourceTask {
             }
             if (batch.isEmpty() && !stopped.await(POLL_WAIT_MS_MAX, TimeUnit.MILLISECONDS)) {
                 idle = false;
-                outage.onFailure(failure);
                 throw failure;
             }
         } finally {

@@ -59,7 +59,7 @@ final class InputCheck implements AutoCloseable {
                 checkAll(files);
             }
         } catch (RetriableException e) {
-            LOG.warn("The input is not checked: {}", e.getMessage());
+            LOG.info("The input is not checked: {}", e.getMessage());
         }
     }
 
