@@ -62,7 +62,19 @@ class DuckDbTest {
             """;
 
     private static final List<String> PLACES = Arrays.asList(
-            "Côte d'Ivoire", "日本", "", null, "%", "%41", "a/b", "a=b", "a + b", "..", "😀", "日".repeat(80), "x".repeat(249));
+            "Côte d'Ivoire",
+            "日本",
+            "",
+            null,
+            "%",
+            "%41",
+            "a/b",
+            "a=b",
+            "a + b",
+            "..",
+            "😀",
+            "日".repeat(80),
+            "x".repeat(249));
 
     private static Connection duck;
 

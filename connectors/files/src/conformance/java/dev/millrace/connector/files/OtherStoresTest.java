@@ -106,8 +106,8 @@ class OtherStoresTest {
     @CsvSource({"501,NotImplemented", "400,InvalidArgument"})
     void a_store_that_refuses_the_condition_deletes_without_it(int status, String code) throws Exception {
         S3Server.put(bucket, "in/a.jsonl", FIRST);
-        try (var proxy = new S3Proxy(request ->
-                request.is("DELETE") && !request.header("If-Match").isEmpty()
+        try (var proxy = new S3Proxy(
+                request -> request.is("DELETE") && !request.header("If-Match").isEmpty()
                         ? S3Proxy.error(status, code, "")
                         : request.forward())) {
             assertThat(pass(proxy.worker(), "DELETE")).containsExactly(1);
@@ -212,12 +212,12 @@ class OtherStoresTest {
                     }
                     String key = request.head().split(" ")[1].substring(bucket.length() + 2);
                     S3Server.put(bucket, key, request.body());
-                    return S3Proxy.answer(200, "").replaceFirst("\r\n", "\r\nETag: " + head(key).eTag() + "\r\n");
+                    return S3Proxy.answer(200, "")
+                            .replaceFirst("\r\n", "\r\nETag: " + head(key).eTag() + "\r\n");
                 })) {
             Worker worker = proxy.worker();
 
-            worker.write(
-                    new JsonLinesSinkConnector(), url, List.of(Map.of("id", 1), Map.of("id", 2)), "flush.size", 1);
+            worker.write(new JsonLinesSinkConnector(), url, List.of(Map.of("id", 1), Map.of("id", 2)), "flush.size", 1);
 
             assertThat(warnings.lines()).hasSize(count).allMatch(line -> line.contains("ignores If-Match"));
             assertThat(Format.JSON_LINES.readAll(worker, url))

@@ -58,7 +58,8 @@ final class S3Proxy implements AutoCloseable {
     }
 
     static String answer(int status, String xml) {
-        return "HTTP/1.1 %d -\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s".formatted(status, xml.length(), xml);
+        return "HTTP/1.1 %d -\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
+                .formatted(status, xml.length(), xml);
     }
 
     static String error(int status, String code, String message) {

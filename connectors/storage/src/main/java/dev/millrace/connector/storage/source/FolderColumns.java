@@ -57,7 +57,8 @@ final class FolderColumns {
 
     private Map<String, @Nullable String> lacking(Schema row, Location path) {
         Map<String, @Nullable String> fields = FolderFields.of(path);
-        fields.keySet().removeIf(name -> row.fields().stream().anyMatch(field -> field.name().equalsIgnoreCase(name)));
+        fields.keySet().removeIf(name -> row.fields().stream()
+                .anyMatch(field -> field.name().equalsIgnoreCase(name)));
         if (format.hasFolderFields()) {
             return fields;
         }
@@ -73,7 +74,8 @@ final class FolderColumns {
     }
 
     private Schema extend(Schema row) {
-        SchemaBuilder struct = SchemaBuilder.struct().name(row.name()).version(row.version()).doc(row.doc());
+        SchemaBuilder struct =
+                SchemaBuilder.struct().name(row.name()).version(row.version()).doc(row.doc());
         if (row.parameters() != null) {
             struct.parameters(row.parameters());
         }

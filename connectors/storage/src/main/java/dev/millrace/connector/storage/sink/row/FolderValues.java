@@ -58,7 +58,9 @@ public final class FolderValues {
         if (field.startsWith("_")) {
             warn(field, "begins with _, and pyarrow leaves out such folders; rename the field");
         }
-        return onlyInFolders.contains(field) ? escaped(field) : PathSegment.of(field).replace("=", "%3D");
+        return onlyInFolders.contains(field)
+                ? escaped(field)
+                : PathSegment.of(field).replace("=", "%3D");
     }
 
     /**
@@ -93,7 +95,8 @@ public final class FolderValues {
 
     private boolean isTextOf(SchemaAndValue found, String expected) {
         try {
-            return found.value() != null && text.of(found.schema(), found.value()).equals(expected);
+            return found.value() != null
+                    && text.of(found.schema(), found.value()).equals(expected);
         } catch (ValueException e) {
             return false; // The format refuses the record.
         }
@@ -103,13 +106,17 @@ public final class FolderValues {
         if (isEmptyNull) {
             return FolderFields.NULL;
         }
-        warn(field, "has empty text, and Spark refuses a table with such a folder; for Spark, set partition.empty.as.null=true");
+        warn(
+                field,
+                "has empty text, and Spark refuses a table with such a folder; for Spark, set partition.empty.as.null=true");
         return "";
     }
 
     private String fitted(String field, String value, int bytesMax) throws ValueException {
         if (!takesUnicode && value.chars().anyMatch(c -> c >= 0x80)) {
-            warn(field, "has other characters than ASCII, which Spark misreads when they are escaped; set LC_ALL=C.UTF-8");
+            warn(
+                    field,
+                    "has other characters than ASCII, which Spark misreads when they are escaped; set LC_ALL=C.UTF-8");
         }
         if (value.equals(FolderFields.NULL)) {
             warn(field, "has the text " + FolderFields.NULL + ", which pyarrow reads as null");
@@ -129,7 +136,9 @@ public final class FolderValues {
             throw new ValueException("is too long for a folder's name of " + FOLDER_BYTES_MAX
                     + " bytes; shorten it, or set partition.fields.in.files=true");
         }
-        warn(field, "has a value that is too long for a folder's name; readers show it cut, and only the files have it whole");
+        warn(
+                field,
+                "has a value that is too long for a folder's name; readers show it cut, and only the files have it whole");
         return cut(value, bytesMax);
     }
 
@@ -149,7 +158,8 @@ public final class FolderValues {
     }
 
     private String escaped(String value) {
-        return PathSegment.escaped(value, c -> c < 0x80 ? c != '=' && PathSegment.isPlain(c) : takesUnicode && isInXml(c));
+        return PathSegment.escaped(
+                value, c -> c < 0x80 ? c != '=' && PathSegment.isPlain(c) : takesUnicode && isInXml(c));
     }
 
     /** The answers of S3 name a key in XML. */

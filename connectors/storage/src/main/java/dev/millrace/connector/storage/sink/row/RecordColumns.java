@@ -139,7 +139,8 @@ public final class RecordColumns {
             into.endPart();
         }
         if (columns.count() == 0) {
-            throw new RecordException("the record has no fields" + (leftOut.isEmpty() ? "" : " but those of its folders"));
+            throw new RecordException(
+                    "the record has no fields" + (leftOut.isEmpty() ? "" : " but those of its folders"));
         }
     }
 
@@ -231,6 +232,10 @@ public final class RecordColumns {
 
     /** Returns whether the columns are the fields of the value, and nothing else. */
     public boolean isWholeValue() {
-        return parts.size() == 1 && partNames.get(0).equals("value") && valueFields.isEmpty() && !flattens && leftOut.isEmpty();
+        return parts.size() == 1
+                && partNames.get(0).equals("value")
+                && valueFields.isEmpty()
+                && !flattens
+                && leftOut.isEmpty();
     }
 }

@@ -27,10 +27,14 @@ public final class ManagedTables {
 
     /** By the name of the log's folder. */
     private static final Map<String, String> KINDS = Map.of(
-            "_delta_log", "a Delta table",
-            ".hoodie", "a Hudi table",
-            ICEBERG_LOG, "an Iceberg table",
-            SPARK_LOG, "the output of a Spark stream");
+            "_delta_log",
+            "a Delta table",
+            ".hoodie",
+            "a Hudi table",
+            ICEBERG_LOG,
+            "an Iceberg table",
+            SPARK_LOG,
+            "the output of a Spark stream");
 
     private static final Pattern ICEBERG_VERSION =
             Pattern.compile("(v\\d+|\\d+-[\\p{XDigit}-]+)(\\.gz)?\\.metadata\\.json(\\.gz)?");
@@ -69,7 +73,8 @@ public final class ManagedTables {
         Map<Location, List<Location>> logsAbove = new HashMap<>();
         for (Location file : found) {
             for (Location log : logsAbove(file.parent(), logsAbove)) {
-                if (!file.startsWith(log) && (file.name().endsWith(".parquet") || log.name().equals(SPARK_LOG))) {
+                if (!file.startsWith(log)
+                        && (file.name().endsWith(".parquet") || log.name().equals(SPARK_LOG))) {
                     throw new StoreException(
                             log.parent() + " is " + KINDS.get(log.name())
                                     + ", whose files may hold deleted, old or uncommitted rows; export its rows to plain"
@@ -122,7 +127,8 @@ public final class ManagedTables {
         try {
             return candidate.name().equals(ICEBERG_LOG)
                     ? candidate.children().stream()
-                            .anyMatch(file -> ICEBERG_VERSION.matcher(file.name()).matches())
+                            .anyMatch(
+                                    file -> ICEBERG_VERSION.matcher(file.name()).matches())
                     : candidate.isFolder();
         } catch (UnavailableException e) {
             throw e;

@@ -54,7 +54,8 @@ final class ReadObject {
     }
 
     private boolean isCopy(HeadObjectResponse other) {
-        return head.eTag().equals(other.eTag()) || mark().equals(other.metadata().get(SOURCE_ETAG));
+        return head.eTag().equals(other.eTag())
+                || mark().equals(other.metadata().get(SOURCE_ETAG));
     }
 
     private String mark() {

@@ -92,7 +92,10 @@ class FileNameTemplateTest {
     }
 
     private static FileNameTemplate template(String text) {
-        return new FileNameTemplate(text, ZoneOffset.UTC, new PartitionFolders(List.of(), new FolderValues(ValueText.COMPACT, true, List.of(), false), null));
+        return new FileNameTemplate(
+                text,
+                ZoneOffset.UTC,
+                new PartitionFolders(List.of(), new FolderValues(ValueText.COMPACT, true, List.of(), false), null));
     }
 
     private static SinkRecord record(Object value) {
