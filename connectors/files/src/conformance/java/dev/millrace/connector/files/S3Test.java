@@ -115,6 +115,16 @@ class S3Test {
     }
 
     @Test
+    void the_trial_of_a_wrong_etag_costs_the_next_request_no_retry() {
+        Map<String, String> settings = worker.settings("output.path", url, "s3.part.retries", 0);
+
+        for (long offset = 0; offset < 100; offset++) {
+            assertThat(new JsonLinesSinkConnector().alterOffsets(settings, Map.of(Worker.ROWS, offset)))
+                    .isTrue();
+        }
+    }
+
+    @Test
     void a_listing_has_all_pages_and_any_names() throws Exception {
         IntStream.range(0, 1001).parallel().forEach(i -> S3Server.put(bucket, "in/" + i, ""));
         S3Server.put(bucket, "in/z + 5%.jsonl", "{\"id\":1}");

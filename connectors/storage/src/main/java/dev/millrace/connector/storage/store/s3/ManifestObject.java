@@ -107,7 +107,9 @@ final class ManifestObject {
     /** Finds out whether the store checks the condition. One that does not would take the right ETag in the same way. */
     private Optional<String> putWithWrongEtag(byte[] contents) throws IOException {
         try {
-            String written = S3Objects.put(object, contents, request -> request.ifMatch(WRONG_ETAG));
+            // MinIO drops the connection after its refusal, without saying so.
+            String written = S3Objects.put(object, contents, request -> request.ifMatch(WRONG_ETAG)
+                    .overrideConfiguration(http -> http.putHeader("Connection", "close")));
             LOG.warn(
                     "The store of s3://{} ignores If-Match, so a task that has lost its partition can write records a second"
                             + " time; use another store, or accept this with {}=false",
