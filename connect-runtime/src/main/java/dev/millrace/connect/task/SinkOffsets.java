@@ -41,8 +41,8 @@ final class SinkOffsets {
     /** The metadata of this task's last commits. New dead letters change it, also while the offset stays. */
     private final Map<TopicPartition, String> committedMetadata = new HashMap<>();
 
-    /** The partitions whose offset in {@link #committed} is the connector's, and not the group's. */
-    private final Set<TopicPartition> keptByConnector = new HashSet<>();
+    /** The partitions whose offset in {@link #committed} is not the group's. */
+    private final Set<TopicPartition> notInGroup = new HashSet<>();
 
     private final Map<TopicPartition, Long> safe = new HashMap<>();
 
@@ -85,12 +85,23 @@ final class SinkOffsets {
         delivered.keySet().removeAll(partitions);
         committed.keySet().removeAll(partitions);
         committedMetadata.keySet().removeAll(partitions);
-        keptByConnector.removeAll(partitions);
+        notInGroup.removeAll(partitions);
         safe.keySet().removeAll(partitions);
     }
 
     Set<TopicPartition> partitions() {
         return Set.copyOf(committed.keySet());
+    }
+
+    /** Returns the offset of the group, or the first position if it has none. */
+    long committed(TopicPartition partition) {
+        return committed.getOrDefault(partition, 0L);
+    }
+
+    /** Commits the first positions in partitions for which the group has no offsets. */
+    void commitFirst(Set<TopicPartition> partitions) {
+        notInGroup.addAll(partitions);
+        commitNow(delivered(partitions));
     }
 
     void read(ConsumerRecord<byte[], byte[]> record) {
@@ -194,7 +205,7 @@ final class SinkOffsets {
     void keptByConnector(Collection<TopicPartition> partitions) {
         // The records are not safe: a connector also returns no offsets while its first writes are under way.
         delivered(partitions).forEach((partition, upTo) -> committed.put(partition, upTo.offset()));
-        keptByConnector.addAll(partitions);
+        notInGroup.addAll(partitions);
     }
 
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
@@ -249,7 +260,7 @@ final class SinkOffsets {
                         offset.offset());
             } else if (offset.offset() != committed.getOrDefault(partition, -1L)
                     || !annotated.metadata().equals(committedMetadata.getOrDefault(partition, ""))
-                    || keptByConnector.contains(partition)) {
+                    || notInGroup.contains(partition)) {
                 committable.put(partition, annotated);
             }
         });
@@ -257,7 +268,7 @@ final class SinkOffsets {
     }
 
     private void noteCommitted(TopicPartition partition, OffsetAndMetadata offset) {
-        keptByConnector.remove(partition);
+        notInGroup.remove(partition);
         if (committed.replace(partition, offset.offset()) != null) {
             committedMetadata.put(partition, offset.metadata());
         }

@@ -9,6 +9,7 @@ import org.apache.kafka.connect.sink.SinkTask;
  *
  * @param config of the task, with references resolved
  * @param reportsErrants whether the task gets a reporter for failed records: only if reports are written somewhere
+ * @param offsetReset the value of {@code auto.offset.reset}, which the task applies itself
  */
 public record SinkTaskSettings(
         TaskId id,
@@ -19,7 +20,8 @@ public record SinkTaskSettings(
         boolean reportsErrants,
         long commitIntervalMs,
         SinkRecovery recovery,
-        TopicIdLookup topicIds) {
+        TopicIdLookup topicIds,
+        String offsetReset) {
 
     /** Creates the settings of a task that fails when a write fails. */
     public SinkTaskSettings(
@@ -39,6 +41,7 @@ public record SinkTaskSettings(
                 reportsErrants,
                 commitIntervalMs,
                 SinkRecovery.NONE,
-                TopicIdLookup.NONE);
+                TopicIdLookup.NONE,
+                "earliest");
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final TaskClock clock;
     private final PausedPartitions pauses;
     private final SinkOffsets offsets;
+    private final SinkOffsetReset reset;
     private final SinkLag lag;
     private final SinkContext context;
     private final SinkInstance instance;
@@ -85,6 +87,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         DeadOffsets dead = new DeadOffsets();
         this.offsets = new SinkOffsets(
                 settings.id(), consumer, dead, settings.counters().ledger());
+        this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
         this.lag = new SinkLag(consumer, settings.counters());
         this.context = new SinkContext(
                 settings.config(),
@@ -191,7 +194,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         long pollMsMax = settings.counters().ledger().isEndExpected() ? POLL_NEAR_END_MS_MAX : POLL_MS_MAX;
         ConsumerRecords<byte[], byte[]> records;
         try {
-            records = consumer.poll(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
+            records = fetch(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
             return false;
@@ -216,6 +219,19 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             deliver(); // Empty batches are delivered too: connectors do timed work in put.
         }
         return !records.isEmpty();
+    }
+
+    private ConsumerRecords<byte[], byte[]> fetch(Duration timeout) {
+        try {
+            return consumer.poll(timeout);
+        } catch (OffsetOutOfRangeException e) {
+            try {
+                reset.apply(e);
+            } catch (TimeoutException again) {
+                LOG.warn("The log's offsets are not known yet: task={} partitions={}", settings.id(), e.partitions());
+            }
+            return ConsumerRecords.empty();
+        }
     }
 
     private void deliver() {
@@ -336,6 +352,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void seek(TopicPartition partition, long offset) {
         offsets.seek(partition, offset);
+        reset.onSeek(partition, offset);
         batch.drop(partition);
     }
 
@@ -391,6 +408,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (!partitions.isEmpty()) {
             instance.task().open(partitions);
             rewind(); // The consumer returns records right after this callback, within the same poll.
+            reset.onOpened();
         }
     }
 
@@ -400,7 +418,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 if (settings.recovery().hasQueue()) {
                     offsets.restore(partitions, settings.recovery().replayTopic());
                 }
-                return partitions.stream().collect(Collectors.toMap(partition -> partition, consumer::position));
+                return partitions.stream().collect(Collectors.toMap(partition -> partition, reset::position));
             } catch (TimeoutException e) {
                 LOG.warn("The group's offsets are not known yet: task={} partitions={}", settings.id(), partitions);
             }

@@ -298,6 +298,7 @@ public final class Clients {
 
     Consumer<byte[], byte[]> sinkConsumer(Owner owner) {
         Map<String, Object> settings = sinkConsumerSettings(owner);
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // The task applies the policy.
         String instance = instanceId(owner.task());
         if (instance.equals(settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG))) {
             if (instances.add(instance)) {
@@ -307,6 +308,18 @@ public final class Clients {
             settings.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         }
         return ClientFactory.consumer(settings);
+    }
+
+    /**
+     * Returns a sink's {@code auto.offset.reset}.
+     *
+     * @throws org.apache.kafka.common.config.ConfigException for a value that a consumer would refuse
+     */
+    String sinkOffsetReset(Owner owner) {
+        String name = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
+        String policy = String.valueOf(sinkConsumerSettings(owner).get(name)).strip();
+        Objects.requireNonNull(ConsumerConfig.configDef().configKeys().get(name)).validator.ensureValid(name, policy);
+        return policy;
     }
 
     public Map<String, Object> sinkConsumerSettings(Owner owner) {

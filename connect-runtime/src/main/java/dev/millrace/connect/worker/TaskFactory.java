@@ -312,7 +312,8 @@ final class TaskFactory implements TaskThread.Parts {
                 recovery,
                 Clients.readsElsewhere(connectorConfig)
                         ? TopicIdLookup.NONE
-                        : new AdminTopicIds(() -> adminFor(owner, held)));
+                        : new AdminTopicIds(() -> adminFor(owner, held)),
+                clients.sinkOffsetReset(owner));
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),

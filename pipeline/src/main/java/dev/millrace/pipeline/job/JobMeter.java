@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.job.JobPulse;
+import java.util.stream.Stream;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.streams.ApplicationState;
@@ -47,7 +48,7 @@ final class JobMeter {
                 phase == Phase.PROCESSING ? lag(threads) : null,
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
-                warnings(metrics, afterEnd));
+                Stream.concat(engine.stream().flatMap(started -> started.inputGaps().warnings().stream()), warnings(metrics, afterEnd).stream()).toList());
     }
 
     JobPulse pulse() {

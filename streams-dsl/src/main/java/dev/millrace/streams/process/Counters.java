@@ -27,6 +27,8 @@ public final class Counters {
     public final LongAdder restored = new LongAdder();
     public final LongAdder tasksRebuilt = new LongAdder();
 
+    public final InputGaps gaps = new InputGaps();
+
     /** The records that tasks have taken from each topic, also those that they can't read. */
     public final TopicCounts read = new TopicCounts();
 

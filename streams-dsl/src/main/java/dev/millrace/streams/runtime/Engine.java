@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.LocalState;
@@ -165,6 +166,10 @@ public final class Engine {
     /** See {@link Counters#droppedAfterEnd}. */
     public long droppedAfterEnd() {
         return counters.droppedAfterEnd.sum();
+    }
+
+    public InputGaps inputGaps() {
+        return counters.gaps;
     }
 
     public DroppedRecords droppedRecords() {

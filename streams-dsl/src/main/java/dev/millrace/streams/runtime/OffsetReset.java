@@ -1,5 +1,8 @@
 package dev.millrace.streams.runtime;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.errors.TopologyException;
 import java.time.Duration;
 import java.util.Map;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param policies returns a value of {@code auto.offset.reset} for a topic
  */
-record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, LongSupplier wallClockMs) {
+record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, LongSupplier wallClockMs, InputGaps gaps) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetReset.class);
     private static final String BY_DURATION = "by_duration:";
@@ -55,6 +58,13 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
                 consumer.seek(partition, cut);
             } else {
                 seek(partition, policy);
+            }
+            if (invalid instanceof OffsetOutOfRangeException outside) {
+                gaps.onLost(
+                        partition.topic(),
+                        consumer.position(partition) - requireNonNull(outside.offsetOutOfRangePartitions().get(partition)));
+            } else if (policy.equals("earliest")) {
+                gaps.onBeginning(partition, consumer.position(partition));
             }
         }
     }

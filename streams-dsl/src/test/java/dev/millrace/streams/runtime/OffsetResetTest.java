@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.errors.TopologyException;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +25,8 @@ class OffsetResetTest {
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
 
+    private final InputGaps gaps = new InputGaps();
+
     @BeforeEach
     void offsetsFrom5To10() {
         consumer.assign(Set.of(PARTITION));
@@ -32,7 +35,7 @@ class OffsetResetTest {
     }
 
     private OffsetReset by(String policy) {
-        return new OffsetReset(consumer, topic -> policy, () -> 0);
+        return new OffsetReset(consumer, topic -> policy, () -> 0, gaps);
     }
 
     @ParameterizedTest
@@ -40,6 +43,25 @@ class OffsetResetTest {
     void replaces_a_deleted_offset_as_the_policy_says(String policy, long position) {
         by(policy).apply(DELETED);
         assertThat(consumer.position(PARTITION)).isEqualTo(position);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"earliest,3", "latest,8"})
+    void counts_the_records_that_it_passes_over(String policy, long lost) {
+        by(policy).apply(DELETED);
+        assertThat(gaps.warnings()).singleElement().asString().startsWith("Lost up to " + lost + " records of in,");
+    }
+
+    @Test
+    void a_new_job_says_that_its_input_lacks_its_beginning() {
+        by("earliest").apply(new NoOffsetForPartitionException(PARTITION));
+        assertThat(gaps.warnings()).singleElement().asString().contains("lost its beginning: up to 5 records of in ");
+    }
+
+    @Test
+    void a_new_job_that_begins_at_the_end_misses_nothing() {
+        by("latest").apply(new NoOffsetForPartitionException(PARTITION));
+        assertThat(gaps.warnings()).isEmpty();
     }
 
     @Test

@@ -1,0 +1,133 @@
+package dev.millrace.connect.task;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a sink's {@code auto.offset.reset} in place of its consumer, which would pass over deleted records without a word. Task's thread
+ * only.
+ */
+final class SinkOffsetReset {
+
+    /** The warnings of this package's own loggers stay out of a task's status. */
+    private static final Logger STATUS = LoggerFactory.getLogger("dev.millrace.connect.LostRecords");
+
+    private static final String BY_DURATION = "by_duration:";
+
+    private final Consumer<byte[], byte[]> consumer;
+    private final SinkOffsets offsets;
+    private final String policy;
+    private final TaskClock clock;
+    /** The first positions of partitions without a committed offset, until the connector has opened them. */
+    private final Map<TopicPartition, Long> firstPositions = new HashMap<>();
+
+    SinkOffsetReset(Consumer<byte[], byte[]> consumer, SinkOffsets offsets, String policy, TaskClock clock) {
+        this.consumer = consumer;
+        this.offsets = offsets;
+        this.policy = policy;
+        this.clock = clock;
+    }
+
+    /** Returns the position in a new partition, after choosing one for each partition without a committed offset. */
+    long position(TopicPartition partition) {
+        try {
+            return consumer.position(partition);
+        } catch (NoOffsetForPartitionException missing) {
+            byPolicy(missing.partitions(), missing).forEach((other, position) -> {
+                consumer.seek(other, position);
+                firstPositions.put(other, position);
+            });
+            return consumer.position(partition);
+        }
+    }
+
+    /** Notes that the connector has an offset of its own. */
+    void onSeek(TopicPartition partition, long offset) {
+        if (offset > 0) {
+            firstPositions.remove(partition);
+        }
+    }
+
+    /** Call it when the connector has opened its partitions. */
+    void onOpened() {
+        if (policy.equals("earliest")) {
+            firstPositions.forEach(SinkOffsetReset::warnOfBeginning);
+        } else {
+            offsets.commitFirst(firstPositions.keySet()); // The next start would choose a later position.
+        }
+        firstPositions.clear();
+    }
+
+    private static void warnOfBeginning(TopicPartition partition, long start) {
+        if (start > 0) {
+            STATUS.warn(
+                    "The input has lost its beginning: up to {} records of {} were deleted before this sink began; reset"
+                            + " the offsets of their source to load them again",
+                    number(start),
+                    partition);
+        }
+    }
+
+    /** Positions the consumer in partitions whose offset is not in the log, and reports the records that the sink will never get. */
+    void apply(OffsetOutOfRangeException outside) {
+        outside.offsetOutOfRangePartitions().forEach((partition, position) -> {
+            OffsetAndMetadata cut = outside instanceof LogTruncationException truncated
+                    ? truncated.divergentOffsets().get(partition)
+                    : null;
+            // A connector's own offset lies before the transaction markers and filtered records that its group has passed.
+            long read = Math.max(position, offsets.committed(partition));
+            Set<TopicPartition> one = Set.of(partition);
+            long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
+            long next = cut != null ? cut.offset() : position < start && start <= read ? start : requireNonNull(byPolicy(one, outside).get(partition));
+            if (next > read) {
+                STATUS.warn(
+                        "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink read them; remove"
+                                + " the topic's own retention, and reset the offsets of their source to load them again",
+                        number(next - read),
+                        read,
+                        next - 1,
+                        partition);
+            }
+            consumer.seek(partition, next);
+        });
+    }
+
+    private Map<TopicPartition, Long> byPolicy(Set<TopicPartition> partitions, RuntimeException refusal) {
+        return switch (policy) {
+            case "none" -> throw refusal;
+            case "earliest" -> consumer.beginningOffsets(partitions);
+            case "latest" -> consumer.endOffsets(partitions);
+            default -> since(partitions, Duration.parse(policy.substring(BY_DURATION.length())));
+        };
+    }
+
+    private Map<TopicPartition, Long> since(Set<TopicPartition> partitions, Duration age) {
+        long fromMs = Math.max(0, clock.nowMs() - age.toMillis());
+        Map<TopicPartition, Long> positions = new HashMap<>(consumer.endOffsets(partitions));
+        consumer.offsetsForTimes(partitions.stream().collect(Collectors.toMap(partition -> partition, any -> fromMs)))
+                .forEach((partition, first) -> {
+                    if (first != null) {
+                        positions.put(partition, first.offset());
+                    }
+                });
+        return positions;
+    }
+
+    private static String number(long records) {
+        return String.format(Locale.ROOT, "%,d", records);
+    }
+}

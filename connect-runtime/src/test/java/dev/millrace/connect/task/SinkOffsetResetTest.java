@@ -1,0 +1,116 @@
+package dev.millrace.connect.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.supervision.WarningCapture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The log has the offsets from 5 to 10. */
+class SinkOffsetResetTest {
+
+    private static final TopicPartition IN = new TopicPartition("in", 0);
+
+    private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+    private final SinkOffsets offsets = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
+    private final List<String> warnings = new ArrayList<>();
+
+    @BeforeEach
+    void assign() {
+        consumer.assign(Set.of(IN));
+        consumer.updateBeginningOffsets(Map.of(IN, 5L));
+        consumer.updateEndOffsets(Map.of(IN, 10L));
+        WarningCapture.begin((logger, line) -> warnings.add(line));
+    }
+
+    @AfterEach
+    void endCapture() {
+        WarningCapture.end();
+    }
+
+    private SinkOffsetReset by(String policy) {
+        return new SinkOffsetReset(consumer, offsets, policy, new VirtualClock());
+    }
+
+    private SinkOffsetReset assignedBy(String policy) {
+        SinkOffsetReset reset = by(policy);
+        offsets.add(Map.of(IN, reset.position(IN)));
+        return reset;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"earliest,5,3", "latest,10,8"})
+    void deleted_records_are_counted(String policy, long position, long lost) {
+        by(policy).apply(new OffsetOutOfRangeException(Map.of(IN, 2L)));
+
+        assertThat(consumer.position(IN)).isEqualTo(position);
+        assertThat(warnings).singleElement().asString().startsWith("Lost up to " + lost + " records");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"earliest", "latest", "none"})
+    void an_offset_of_the_connector_before_that_of_its_group_loses_nothing(String policy) {
+        offsets.add(Map.of(IN, 5L));
+
+        by(policy).apply(new OffsetOutOfRangeException(Map.of(IN, 4L)));
+
+        assertThat(consumer.position(IN)).isEqualTo(5);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void a_truncated_log_is_read_from_its_cut() {
+        by("earliest").apply(new LogTruncationException(Map.of(IN, 12L), Map.of(IN, new OffsetAndMetadata(8))));
+
+        assertThat(consumer.position(IN)).isEqualTo(8);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void none_fails() {
+        var deleted = new OffsetOutOfRangeException(Map.of(IN, 2L));
+
+        assertThatThrownBy(() -> by("none").apply(deleted)).isSameAs(deleted);
+        assertThatThrownBy(() -> by("none").position(IN)).isInstanceOf(NoOffsetForPartitionException.class);
+    }
+
+    @Test
+    void a_new_sink_says_that_the_beginning_is_gone() {
+        assignedBy("earliest").onOpened();
+
+        assertThat(warnings).singleElement().asString().contains("lost its beginning: up to 5 records of in-0");
+    }
+
+    @Test
+    void a_sink_with_offsets_of_its_own_is_not_new() {
+        SinkOffsetReset reset = assignedBy("earliest");
+
+        reset.onSeek(IN, 5);
+        reset.onOpened();
+
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void the_end_at_the_first_start_is_committed() {
+        assignedBy("latest").onOpened();
+
+        assertThat(consumer.committed(Set.of(IN)).get(IN).offset()).isEqualTo(10);
+        assertThat(warnings).isEmpty();
+    }
+}

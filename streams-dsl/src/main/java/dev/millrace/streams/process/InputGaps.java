@@ -1,0 +1,47 @@
+package dev.millrace.streams.process;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.kafka.common.TopicPartition;
+
+/** Notes the input that was deleted before an application read it. Numbers include transaction markers. Thread-safe. */
+public final class InputGaps {
+
+    private final Map<String, Long> lost = new ConcurrentSkipListMap<>();
+    private final Map<String, Map<Integer, Long>> beginnings = new ConcurrentSkipListMap<>();
+
+    /** Notes records after the application's position that are gone. */
+    public void onLost(String topic, long records) {
+        if (records > 0) {
+            lost.merge(topic, records, Long::sum);
+        }
+    }
+
+    /** Notes the start of a partition that the application has never read. */
+    public void onBeginning(TopicPartition partition, long start) {
+        if (start > 0) {
+            beginnings.computeIfAbsent(partition.topic(), topic -> new ConcurrentSkipListMap<>()).put(partition.partition(), start);
+        }
+    }
+
+    /** Returns a line for each topic, with its remedy. */
+    public List<String> warnings() {
+        List<String> lines = new ArrayList<>();
+        lost.forEach((topic, records) -> lines.add(String.format(
+                Locale.ROOT,
+                "Lost up to %,d records of %s, which were deleted or skipped before this job read them: remove the topic's"
+                        + " own retention, and reset the offsets of their source to load them again",
+                records,
+                topic)));
+        beginnings.forEach((topic, starts) -> lines.add(String.format(
+                Locale.ROOT,
+                "The input has lost its beginning: up to %,d records of %s were deleted before this job began; reset the"
+                        + " offsets of their source to load them again",
+                starts.values().stream().mapToLong(Long::longValue).sum(),
+                topic)));
+        return lines;
+    }
+}
