@@ -92,6 +92,11 @@ final class LogRetention {
                 return before - log.segments.size();
             }
         }
+        if (log.logStartOffset == log.logEndOffset && log.segments.active().sizeInBytes() > 0) {
+            // DeleteRecords has emptied the log. Without further appends, its last segment would stay.
+            log.removeCleanShutdownMark();
+            appends.roll(log.logEndOffset);
+        }
         return deleteBelowLogStart();
     }
 }
