@@ -1,5 +1,6 @@
 package dev.millrace.connect.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 
@@ -7,13 +8,33 @@ import java.util.Map;
  * The result of an {@link ApplyRequest}. Contains no secret.
  *
  * @param topics the missing topics, each with the outcome of its creation
+ * @param repairs the description of each {@link Repair}, with its outcome
  */
-public record ApplyReport(List<Change> changes, Map<String, Change.Outcome> topics, List<Problem> problems) {
+public record ApplyReport(
+        List<Change> changes,
+        Map<String, Change.Outcome> topics,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Change.Outcome> repairs,
+        List<Problem> problems) {
+
+    public ApplyReport {
+        repairs = repairs == null ? Map.of() : repairs;
+    }
+
+    public ApplyReport(List<Change> changes, Map<String, Change.Outcome> topics, List<Problem> problems) {
+        this(changes, topics, Map.of(), problems);
+    }
+
+    public ApplyReport withProblems(List<Problem> all) {
+        return new ApplyReport(changes, topics, repairs, all);
+    }
+
     public boolean failed() {
         return problems.stream().anyMatch(Problem::blocks);
     }
 
     public boolean differs() {
-        return !topics.isEmpty() || changes.stream().anyMatch(change -> change.action() != Change.Action.NONE);
+        return !topics.isEmpty()
+                || !repairs.isEmpty()
+                || changes.stream().anyMatch(change -> change.action() != Change.Action.NONE);
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses a connector that claims a topic of another deployment. A claim is a topic, or a prefix with a final {@code *}. */
-final class ClaimRules {
+public final class ClaimRules {
     private static final String ANY = "*";
 
     private ClaimRules() {}
@@ -67,11 +67,15 @@ final class ClaimRules {
                 : covers(second, first) ? Optional.of(first) : Optional.empty();
     }
 
-    static boolean covers(List<String> claims, String topic) {
+    public static boolean isPrefix(String claim) {
+        return claim.endsWith(ANY);
+    }
+
+    public static boolean covers(List<String> claims, String topic) {
         return claims.stream().anyMatch(claim -> covers(claim, topic));
     }
 
     private static boolean covers(String claim, String other) {
-        return claim.endsWith(ANY) ? other.startsWith(claim.substring(0, claim.length() - 1)) : claim.equals(other);
+        return isPrefix(claim) ? other.startsWith(claim.substring(0, claim.length() - 1)) : claim.equals(other);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs one request: compares and validates all connectors, creates the topics, and has the cluster write the changes on the
+ * Runs one request: compares and validates all connectors, makes the repairs, creates the topics, and has the cluster write the changes on the
  * condition that the comparison still holds.
  */
 public final class Rollout {
@@ -21,6 +21,7 @@ public final class Rollout {
     private final Function<Planner, List<Step>> comparison;
     private final List<Problem> problems = new ArrayList<>();
     private final Map<String, Outcome> topics = new LinkedHashMap<>();
+    private final Map<String, Outcome> repairs = new LinkedHashMap<>();
     private final Map<String, StateForecast> forecasts = new HashMap<>();
 
     private Rollout(ConnectCluster cluster, Cause cause, Function<Planner, List<Step>> comparison) {
@@ -30,7 +31,11 @@ public final class Rollout {
     }
 
     public static ApplyReport apply(ConnectCluster cluster, ApplyRequest request) {
-        return new Rollout(cluster, Cause.of(Cause.Kind.APPLY), planner -> planner.steps(request)).run(request);
+        return apply(cluster, request, Repair.Finder.NONE);
+    }
+
+    public static ApplyReport apply(ConnectCluster cluster, ApplyRequest request, Repair.Finder finder) {
+        return new Rollout(cluster, Cause.of(Cause.Kind.APPLY), planner -> planner.steps(request)).run(request, finder);
     }
 
     /** Applies earlier configs of some connectors. */
@@ -51,8 +56,12 @@ public final class Rollout {
                 .run(new ApplyRequest(null, List.of(), List.of(), Flag.dryRunIf(dryRun)));
     }
 
-    /** Runs the comparison with the topics and flags of a request. */
     private ApplyReport run(ApplyRequest request) {
+        return run(request, Repair.Finder.NONE);
+    }
+
+    /** Runs the comparison with the topics and flags of a request. */
+    private ApplyReport run(ApplyRequest request, Repair.Finder finder) {
         List<Step> steps = comparison.apply(new Planner(cluster, problems::add));
         // A rollback has no --take-over, and returns to topics that it has had.
         if (cause.kind() == Cause.Kind.APPLY && problems.isEmpty() && !request.has(Flag.TAKE_OVER)) {
@@ -64,10 +73,19 @@ public final class Rollout {
         List<ApplyRequest.Topic> missing = cluster.missingTopics(request.topics(), problems::add);
         missing.forEach(topic -> topics.put(topic.name(), Outcome.NOT_APPLIED));
         List<Step> changes = steps.stream().filter(Step::changes).toList();
-        boolean proceeds = !request.has(Flag.DRY_RUN) && problems.stream().noneMatch(Problem::blocks);
-        WriteResult written = proceeds && create(missing) && !changes.isEmpty()
-                ? cluster.write(changes, cause, () -> recheck(steps))
-                : WriteResult.NOTHING;
+        boolean valid = problems.stream().noneMatch(Problem::blocks);
+        List<Repair> needed = valid ? finder.find(steps, problems::add) : List.of();
+        needed.forEach(repair -> repairs.put(repair.description(), Outcome.NOT_APPLIED));
+        WriteResult written;
+        try {
+            written = valid && !request.has(Flag.DRY_RUN) && repair(needed) && create(missing) && !changes.isEmpty()
+                    ? cluster.write(changes, cause, () -> recheck(steps))
+                    : WriteResult.NOTHING;
+        } finally {
+            needed.stream()
+                    .filter(repair -> repairs.get(repair.description()) != Outcome.NOT_APPLIED)
+                    .forEach(this::finish);
+        }
         problems.addAll(written.problems());
         return new ApplyReport(
                 steps.stream()
@@ -79,6 +97,7 @@ public final class Rollout {
                                                 .topics()))
                         .toList(),
                 topics,
+                repairs,
                 problems);
     }
 
@@ -90,6 +109,31 @@ public final class Rollout {
             forecasts.put(step.connector(), forecast);
             forecast.errors().forEach(error -> problems.add(Problem.error(step.connector(), "", error)));
             forecast.warnings().forEach(warning -> problems.add(Problem.warning(step.connector(), warning)));
+        }
+    }
+
+    private boolean repair(List<Repair> needed) {
+        for (Repair repair : needed) {
+            repairs.put(repair.description(), Outcome.UNKNOWN);
+            try {
+                repair.action().run();
+                repairs.put(repair.description(), Outcome.APPLIED);
+            } catch (RuntimeException e) {
+                if (repair.needed()) {
+                    problems.add(Problem.failure("", "no connector was changed", e));
+                    return false;
+                }
+                problems.add(Problem.warning("", "could not " + repair.description() + ": " + e.getMessage()));
+            }
+        }
+        return true;
+    }
+
+    private void finish(Repair repair) {
+        try {
+            repair.after().run();
+        } catch (RuntimeException e) {
+            problems.add(Problem.failure("", "a source may still be stopped, check millrace get", e));
         }
     }
 

@@ -8,6 +8,8 @@ import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.TopicKinds;
 import dev.millrace.connect.worker.code.CodeStore;
 import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
@@ -218,6 +220,11 @@ public final class RunningWorker implements AutoCloseable {
     /** Returns the admin client for the topics and groups of connectors. */
     public Admin admin() {
         return admins.connectors();
+    }
+
+    /** The caller closes the result. */
+    public TopicKinds topicKinds() {
+        return new TopicKinds(admin(), () -> RecordClients.reader(config.consumerSettings()));
     }
 
     /** Returns the admin client for the worker's own topics. */

@@ -85,6 +85,11 @@ public record Pipeline(
                 ShortForm.NONE);
     }
 
+    public Pipeline withTopics(Map<String, Topic> others) {
+        return new Pipeline(
+                name, directory, variables, finite, format, classPath, others, connectors, jobs, errors, show, places, shortForm);
+    }
+
     /**
      * A topic to create.
      *

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * @param global the inputs of global tables, which its group does not read
  * @param mergedByTime whether several inputs meet in a window, where the records of a slower input would be late
  * @param outputKeys by output topic
+ * @param readAsTables the inputs that it only reads into tables
  */
 public record JobTopics(
         Set<String> inputs,
@@ -21,7 +22,8 @@ public record JobTopics(
         Set<String> tables,
         Set<String> global,
         boolean mergedByTime,
-        Map<String, OutputKeys> outputKeys) {
+        Map<String, OutputKeys> outputKeys,
+        Set<String> readAsTables) {
 
     /** Creates the topics of a job whose topology does not show the meaning of its keys. */
     public JobTopics(
@@ -31,7 +33,7 @@ public record JobTopics(
             Set<String> tables,
             Set<String> global,
             boolean mergedByTime) {
-        this(inputs, inputPatterns, outputs, tables, global, mergedByTime, Map.of());
+        this(inputs, inputPatterns, outputs, tables, global, mergedByTime, Map.of(), Set.of());
     }
 
     public boolean reads(String topic) {

@@ -101,7 +101,8 @@ record BuiltJob(
                 topology.globalTopics(),
                 application.topics().watermarkPlan().mergesInputs(),
                 topology.sinkTopics().stream()
-                        .collect(Collectors.toMap(topic -> topic, topic -> OutputKeys.of(topic, topology.plan()))));
+                        .collect(Collectors.toMap(topic -> topic, topic -> OutputKeys.of(topic, topology.plan()))),
+                topology.plan().topicsReadAsTables());
         return new BuiltJob(
                 application,
                 application::close,

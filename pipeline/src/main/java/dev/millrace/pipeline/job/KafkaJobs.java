@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -51,12 +52,16 @@ final class KafkaJobs {
         List<Pattern> patterns = new ArrayList<>();
         Set<String> outputs = new HashSet<>();
         Set<String> tables = new HashSet<>();
+        Set<String> readAsTables = new HashSet<>();
         for (TopologyDescription.Subtopology sub : description.subtopologies()) {
             for (TopologyDescription.Node node : sub.nodes()) {
                 if (node instanceof TopologyDescription.Source source && source.topicPattern() != null) {
                     patterns.add(source.topicPattern());
                 } else if (node instanceof TopologyDescription.Source source) {
                     inputs.addAll(source.topicSet());
+                    if (source.successors().stream().allMatch(next -> isTableOf(source, next))) {
+                        readAsTables.addAll(source.topicSet());
+                    }
                     if (source.successors().stream()
                             .anyMatch(next -> isTableOf(source, next) && sharesStore(next, sub))) {
                         tables.addAll(source.topicSet());
@@ -68,11 +73,12 @@ final class KafkaJobs {
         }
         inputs.removeAll(outputs); // Repartition topics, which have other names on the brokers.
         tables.retainAll(inputs);
+        readAsTables.retainAll(inputs);
         Set<String> global = new HashSet<>();
         description.globalStores().forEach(store -> global.addAll(store.source().topicSet()));
         inputs.addAll(global);
         tables.addAll(global);
-        return new JobTopics(inputs, patterns, outputs, tables, global, false);
+        return new JobTopics(inputs, patterns, outputs, tables, global, false, Map.of(), readAsTables);
     }
 
     /** A description shows the kind of a node only by its name: a generated one, or that of a named table's source. */

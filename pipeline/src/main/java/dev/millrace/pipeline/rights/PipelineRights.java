@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.rights;
 
 import static java.util.Objects.requireNonNull;
+import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
 import static org.apache.kafka.common.acl.AclOperation.CREATE;
 import static org.apache.kafka.common.acl.AclOperation.DELETE;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
@@ -10,7 +11,9 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
+import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectorCheck;
@@ -41,6 +44,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class PipelineRights {
 
     private static final String RUN = "run";
+    private static final String RETENTION = "retention";
 
     private final Plan plan;
     private final Pipeline pipeline;
@@ -91,6 +95,7 @@ public final class PipelineRights {
             if (!topic.config().isEmpty()) {
                 rights.add("declared", literal(TOPIC, name), DESCRIBE_CONFIGS);
             }
+            addRetention(Topics.one(name), topic.config());
         });
         List<Part> parts = plan.graph().parts().stream().filter(this::isHere).toList();
         parts.stream().filter(part -> part.input() == null).forEach(this::addSource);
@@ -112,6 +117,19 @@ public final class PipelineRights {
         });
     }
 
+    /** The worker corrects a topic's kind, looks for keys, and deletes the events that all parts have read. */
+    private void addRetention(Topics topics, Map<String, String> config) {
+        TopicKind.of(config).ifPresent(kind -> {
+            add(RETENTION, topics, DESCRIBE_CONFIGS, ALTER_CONFIGS);
+            if (kind == TopicKind.ROWS) {
+                add(RETENTION, topics, READ);
+            }
+            if (kind.expires()) {
+                add(RETENTION, topics, DELETE);
+            }
+        });
+    }
+
     private boolean isHere(Part part) {
         boolean elsewhere =
                 part.config().keySet().stream().anyMatch(key -> key.endsWith(".override.bootstrap.servers"));
@@ -129,6 +147,9 @@ public final class PipelineRights {
             rights.note(part + " chooses its topics while it runs: also grant create,write on them");
         }
         topics.forEach(written -> write(part, written));
+        topics.stream()
+                .filter(written -> !written.isOne())
+                .forEach(family -> addRetention(family, ConnectorDefinition.withPrefix(TopicCreationRules.PREFIX + "default.", config)));
         if (config.containsKey(ConnectorDefinition.DLQ_TOPIC)
                 && config.getOrDefault("errors.tolerance", "").strip().equalsIgnoreCase("all")) {
             // A record that exceeds its topic's limits becomes a dead letter.

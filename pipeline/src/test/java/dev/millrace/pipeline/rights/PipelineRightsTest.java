@@ -46,7 +46,7 @@ class PipelineRightsTest {
         assertThat(lines(PipelineRights.ofParts(plan, WORKER)))
                 .containsExactly(
                         "TOPIC connect-offsets [WRITE]",
-                        "TOPIC db.* [READ, WRITE, CREATE]",
+                        "TOPIC db.* [READ, WRITE, CREATE, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS]",
                         "GROUP connect-shop-copy [READ]",
                         "TRANSACTIONAL_ID w-shop-db-0 [WRITE]");
         assertThat(PipelineRights.usesRegistry(plan)).isTrue();
@@ -74,7 +74,7 @@ class PipelineRightsTest {
                 """);
 
         assertThat(lines(PipelineRights.ofParts(plan, WORKER)))
-                .contains("TOPIC in-* [WRITE, CREATE]", "TOPIC in-a [READ]", "GROUP mine [READ]");
+                .contains("TOPIC in-* [WRITE, CREATE]", "TOPIC in-a [READ, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS]", "GROUP mine [READ]");
     }
 
     @Test

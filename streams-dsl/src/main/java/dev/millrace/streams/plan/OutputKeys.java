@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public enum OutputKeys {
     /** The records are the updates of a table: only the last one of a key counts. */
     TABLE,
+    /** The same under keys that the program has set, which may be null. */
+    REKEYED_TABLE,
 
     /** The keys were selected for a join or a window, and many records may have the same. */
     PARTITIONING,
@@ -28,6 +30,10 @@ public enum OutputKeys {
     }
 
     private record Visit(PlanNode node, Way way) {}
+
+    public boolean isTable() {
+        return this == TABLE || this == REKEYED_TABLE;
+    }
 
     /** Follows the records of an output topic upstream, to the operators that decide their keys. */
     public static OutputKeys of(String topic, TopologyPlan plan) {
@@ -47,7 +53,10 @@ public enum OutputKeys {
                 }
             }
         }
-        return found.contains(PARTITIONING) ? PARTITIONING : found.equals(EnumSet.of(TABLE)) ? TABLE : GIVEN;
+        if (found.contains(PARTITIONING)) {
+            return PARTITIONING;
+        }
+        return found.isEmpty() || found.contains(GIVEN) ? GIVEN : found.contains(REKEYED_TABLE) ? REKEYED_TABLE : TABLE;
     }
 
     /** Returns null if the operators upstream decide. */
@@ -60,7 +69,7 @@ public enum OutputKeys {
             // A new key may lack the window, and the last result of a key would then hide those of other windows.
             boolean isWindowed =
                     visit.node().lineage().stream().anyMatch(node -> node.step() instanceof WindowStep.Aggregate);
-            return isWindowed && visit.way() == Way.CHANGED ? GIVEN : TABLE;
+            return visit.way() != Way.CHANGED ? TABLE : isWindowed ? GIVEN : REKEYED_TABLE;
         }
         if (setsKey(step) && visit.way() == Way.USED) {
             return PARTITIONING;

@@ -2,6 +2,7 @@ package dev.millrace.streams.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.stream.Stream;
 import dev.millrace.streams.errors.TopologyException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,6 +84,35 @@ public record TopologyPlan(
         subTopologies.forEach(sub -> topics.addAll(sub.sourceTopics()));
         topics.removeAll(repartitionTopics.keySet());
         return topics;
+    }
+
+    /** Returns the external topics that are only read into tables, without those of global tables. */
+    public Set<String> topicsReadAsTables() {
+        var tables = new HashSet<String>();
+        nodes().filter(this::endsInTables).forEach(node -> {
+            if (node.step() instanceof Step.Source source) {
+                tables.addAll(source.topics());
+            }
+        });
+        tables.removeAll(repartitionTopics.keySet());
+        return tables;
+    }
+
+    /** A table of classes selects its key, and is repartitioned. */
+    private boolean endsInTables(PlanNode node) {
+        Step step = node.step();
+        List<PlanNode> next = List.of();
+        if (step instanceof Step.Sink sink && repartitionTopics.containsKey(sink.topic())) {
+            next = nodes().filter(other -> other.step() instanceof Step.Source source && source.topics().contains(sink.topic()))
+                    .toList();
+        } else if (step instanceof Step.Source || step instanceof StreamStep.SelectKey || step instanceof StreamStep.DropNullKeys) {
+            next = nodes().filter(other -> other.parents().contains(node)).toList();
+        }
+        return step instanceof TableStep.ToTable || (!next.isEmpty() && next.stream().allMatch(this::endsInTables));
+    }
+
+    private Stream<PlanNode> nodes() {
+        return subTopologies.stream().flatMap(sub -> sub.nodes().stream());
     }
 
     /** Returns the external topics whose records reach a table that a stream looks up, without those of global tables. */

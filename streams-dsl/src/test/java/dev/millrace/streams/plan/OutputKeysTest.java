@@ -36,7 +36,7 @@ class OutputKeysTest {
         KStream<String, Long> counts = byCustomer.groupByKey().count().toStream();
 
         assertThat(keysOf(counts)).isEqualTo(OutputKeys.TABLE);
-        assertThat(keysOf(counts.map(KeyValue::pair).repartition())).isEqualTo(OutputKeys.TABLE);
+        assertThat(keysOf(counts.map(KeyValue::pair).repartition())).isEqualTo(OutputKeys.REKEYED_TABLE);
         assertThat(keysOf(counts.join(countries, (count, country) -> country))).isEqualTo(OutputKeys.TABLE);
         assertThat(keysOf(counts.flatMapValues(count -> List.of(count, count)))).isEqualTo(OutputKeys.GIVEN);
     }

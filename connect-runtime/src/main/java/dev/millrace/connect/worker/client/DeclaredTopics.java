@@ -4,6 +4,7 @@ import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.deploy.ApplyRequest.Topic;
+import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,6 +83,20 @@ public final class DeclaredTopics {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns those of these topics that have never had a record. */
+    public Set<String> neverWritten(Set<String> names) {
+        Set<String> unused = new TreeSet<>(names);
+        Futures.get(
+                        AdminAnswers.offsets(admin, describe(names::contains).values(), OffsetSpec.latest()),
+                        "find the ends of topics")
+                .forEach((partition, end) -> {
+                    if (end.offset() > 0) {
+                        unused.remove(partition.topic());
+                    }
+                });
+        return unused;
+    }
+
     private Map<String, TopicDescription> describe(Predicate<String> selected) {
         List<String> existing = Futures.get(admin.listTopics().names(), "list topics").stream()
                 .filter(selected)
@@ -89,9 +104,13 @@ public final class DeclaredTopics {
         return Futures.get(admin.describeTopics(existing).allTopicNames(), "describe topics");
     }
 
-    /** Returns a line for each declared setting that an existing topic does not have. */
+    /** Returns a line for each declared setting that an existing topic does not have, except for those of its kind. */
     public List<String> differences(Topic topic) {
-        if (topic.config().isEmpty()) {
+        Map<String, String> chosen = new TreeMap<>(topic.config());
+        if (TopicKind.of(chosen).isPresent()) {
+            chosen.keySet().removeAll(TopicKind.SETTINGS);
+        }
+        if (chosen.isEmpty()) {
             return List.of();
         }
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
@@ -99,7 +118,7 @@ public final class DeclaredTopics {
                 Futures.get(admin.describeConfigs(List.of(resource)).all(), "describe topic " + topic.name())
                         .get(resource));
         List<String> differences = new ArrayList<>();
-        new TreeMap<>(topic.config()).forEach((name, value) -> {
+        chosen.forEach((name, value) -> {
             ConfigEntry entry = config.get(name);
             if (entry == null || !value.equals(entry.value())) {
                 differences.add("topic " + topic.name() + " exists without " + name + "=" + value

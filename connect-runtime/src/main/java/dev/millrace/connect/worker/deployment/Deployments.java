@@ -21,6 +21,7 @@ import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.client.TopicKinds;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +56,14 @@ public final class Deployments {
 
     public ApplyReport apply(ApplyRequest request) {
         boolean withHistory = !request.has(ApplyRequest.Flag.NO_HISTORY);
-        Supplier<ApplyReport> rollout = () -> withStore(
-                withHistory, store -> Rollout.apply(cluster(store), withHistory ? request : request.withoutOwner()));
+        Supplier<ApplyReport> rollout = () -> withStore(withHistory, store -> {
+            try (TopicKinds kinds = worker.worker().topicKinds()) {
+                return Rollout.apply(
+                        cluster(store),
+                        withHistory ? request : request.withoutOwner(),
+                        new Repairs(worker, request, kinds));
+            }
+        });
         return request.has(ApplyRequest.Flag.DRY_RUN) ? rollout.get() : inTurn(rollout);
     }
 

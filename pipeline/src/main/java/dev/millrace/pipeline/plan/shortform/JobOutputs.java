@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Makes a sink write a row for each result of a join, and one for each key of a table, whether it appends records or replaces them. */
 final class JobOutputs {
@@ -18,7 +19,7 @@ final class JobOutputs {
         for (JobTopics job : jobs) {
             job.outputKeys()
                     .forEach((topic, own) ->
-                            keys.merge(topic, own, (one, other) -> one == other ? one : OutputKeys.GIVEN));
+                            keys.merge(topic, own, (one, other) -> one == other ? one : one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN));
         }
     }
 
@@ -28,7 +29,7 @@ final class JobOutputs {
      * @return the topics that the sink reads from their beginning at each start
      */
     List<String> addTo(Draft sink, SinkType type, Subscription subscription) {
-        List<String> events = topics(OutputKeys.PARTITIONING, subscription);
+        List<String> events = topics(OutputKeys.PARTITIONING::equals, subscription);
         if (!events.isEmpty() && type.replacesByKey(sink)) {
             String transform = sink.transform(
                     "key",
@@ -36,13 +37,13 @@ final class JobOutputs {
                     sink.endpoint().place());
             sink.set(transform + "topics", String.join(",", events));
         }
-        List<String> tables = topics(OutputKeys.TABLE, subscription);
+        List<String> tables = topics(OutputKeys::isTable, subscription);
         return !tables.isEmpty() && type.keepLastRows(tables, sink) ? tables : List.of();
     }
 
-    private List<String> topics(OutputKeys wanted, Subscription subscription) {
+    private List<String> topics(Predicate<OutputKeys> wanted, Subscription subscription) {
         return keys.keySet().stream()
-                .filter(topic -> keys.get(topic) == wanted
+                .filter(topic -> wanted.test(keys.get(topic))
                         && subscription.topics().stream().anyMatch(read -> read.includes(topic)))
                 .toList();
     }

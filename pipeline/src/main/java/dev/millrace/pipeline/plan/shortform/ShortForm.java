@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.common.config.TopicConfig;
 
 /** Expands the sources and sinks of one pipeline into its other keys. */
 public final class ShortForm {
@@ -36,6 +35,7 @@ public final class ShortForm {
     private final Converters converters;
     private final Collisions collisions;
     private final JobOutputs jobOutputs;
+    private final Retention retention = new Retention();
     private final Map<String, Pipeline.Topic> topics;
     private final List<SourcePart> sources = new ArrayList<>();
     private final List<Draft> drafts = new ArrayList<>();
@@ -51,13 +51,14 @@ public final class ShortForm {
     }
 
     /**
-     * Returns the pipeline with its sources and sinks expanded. A pipeline without them stays as it is.
+     * Returns the pipeline with its sources and sinks expanded. A pipeline without them only gets the retention of its topics.
      *
      * @param jobTopics by the job's name; a job whose code is not at hand is absent
      * @throws PipelineException with the place of the first mistake
      */
     public static Pipeline expand(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
-        return pipeline.shortForm().isEmpty() ? pipeline : new ShortForm(pipeline, jobTopics).expand();
+        var form = new ShortForm(pipeline, jobTopics);
+        return pipeline.shortForm().isEmpty() ? form.withRetention() : form.expand();
     }
 
     /** Returns the settings that the expansion adds to jobs, as far as they are known before their topics are. */
@@ -76,13 +77,30 @@ public final class ShortForm {
         return Writer.topicsOf(Types.ofSource(source), source);
     }
 
+    private Pipeline withRetention() {
+        List<Topics> written = writers(pipeline.finite()).stream()
+                .flatMap(writer -> writer.known().stream())
+                .toList();
+        pipeline.connectors().values().stream()
+                .filter(Part::isSink)
+                .forEach(sink -> retention.addAppending(Subscription.in(sink, written)));
+        return pipeline.withTopics(completeTopics(pipeline.errors()));
+    }
+
+    private Map<String, Pipeline.Topic> completeTopics(Pipeline.Errors errors) {
+        errors.deadLetterTopics().forEach(retention::addDeadLetters);
+        return retention.complete(topics);
+    }
+
     private Pipeline expand() {
         PartNames.requireDistinct(pipeline);
         pipeline.shortForm().sources().forEach(this::addSource);
         boolean finite = isFinite();
         Set<String> declared = new LinkedHashSet<>(topics.keySet());
         declared.addAll(badRecords.errors().deadLetterTopics());
-        var wiring = new Wiring(pipeline, writers(finite), jobTopics, declared);
+        List<Writer> writers = writers(finite);
+        writers.forEach(writer -> converters.add(writer.place(), writer.known()));
+        var wiring = new Wiring(pipeline, writers, jobTopics, declared);
         wiring.requireInputsOfJobs();
 
         List<Subscription> readers = new ArrayList<>();
@@ -91,6 +109,7 @@ public final class ShortForm {
             if (Part.isSink(config)) {
                 Subscription subscription = Subscription.in(config, wiring.written());
                 readers.add(subscription);
+                retention.addAppending(subscription);
                 converters.add(pipeline.places().place("connectors", name), subscription.topics());
             }
         });
@@ -109,6 +128,7 @@ public final class ShortForm {
                 sinks,
                 written -> wiring.mayBeRead(written, others));
         sources.forEach(source -> wiring.requireRead(source.writer(), readers));
+        sources.forEach(source -> retention.addTo(source.draft(), source.writer(), source.type()));
         drafts.forEach(converters::addTo);
         return assemble(finite, jobs());
     }
@@ -138,7 +158,10 @@ public final class ShortForm {
         type.translate(sink, input, draft);
         collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
         Expressions.addTo(draft);
-        jobOutputs.addTo(draft, type, subscription).forEach(this::compact);
+        jobOutputs.addTo(draft, type, subscription).forEach(retention::addReadAgain);
+        if (!type.replacesByKey(draft)) {
+            retention.addAppending(subscription);
+        }
         if (type.namesTargetsByTopic(sink)) {
             Targets.addTo(draft, input.topics());
         }
@@ -206,20 +229,25 @@ public final class ShortForm {
         for (SourcePart source : sources) {
             writers.add(source.writer());
             declare(source.writer(), source.type().topicConfig());
+            retention.addSource(source.writer(), source.type(), source.draft().config());
         }
         for (String job : pipeline.jobs().keySet()) {
             Writer writer = Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job));
             writers.add(writer);
-            // Results have the event time of their input, which may be beyond any retention before they are read.
-            declare(writer, finite ? Map.of(TopicConfig.RETENTION_MS_CONFIG, "-1") : Map.of());
+            declare(writer, Map.of());
+        }
+        retention.addJobs(jobTopics.values(), finite);
+        if (!jobTopics.keySet().containsAll(pipeline.jobs().keySet())) {
+            retention.addAppending(new Subscription(List.of(Topics.ANY), List.of()));
         }
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
-                writers.add(
-                        Writer.ofSource(pipeline.places().place("connectors", name), Types.ofSource(config), config));
+                SourceType type = Types.ofSource(config);
+                Writer writer = Writer.ofSource(pipeline.places().place("connectors", name), type, config);
+                writers.add(writer);
+                retention.addSource(writer, type, config);
             }
         });
-        writers.forEach(writer -> converters.add(writer.place(), writer.known()));
         return writers;
     }
 
@@ -227,14 +255,6 @@ public final class ShortForm {
         writer.known().stream()
                 .filter(Topics::isOne)
                 .forEach(topic -> topics.putIfAbsent(topic.start(), new Pipeline.Topic(null, null, config)));
-    }
-
-    private void compact(String name) {
-        topics.computeIfPresent(name, (same, topic) -> {
-            Map<String, String> config = new LinkedHashMap<>(topic.config());
-            config.putIfAbsent(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
-            return new Pipeline.Topic(topic.partitions(), topic.replicationFactor(), config);
-        });
     }
 
     private boolean isFinite() {
@@ -293,7 +313,7 @@ public final class ShortForm {
                 finite,
                 converters.ofPipeline(),
                 pipeline.classPath(),
-                topics,
+                completeTopics(errors),
                 connectors,
                 jobs,
                 errors,

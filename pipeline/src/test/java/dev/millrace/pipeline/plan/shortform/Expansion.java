@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Expands the text of a pipeline in the folder /p, with the jobs {@code sum}, {@code join} and {@code enrich}. */
+/** Expands the text of a pipeline in the folder /p, with the jobs {@code sum}, {@code join}, {@code enrich} and {@code rank}. */
 final class Expansion {
 
     private static final JobTopics SUM =
@@ -27,7 +27,18 @@ final class Expansion {
             Set.of(),
             Set.of(),
             false,
-            Map.of("rich-orders", OutputKeys.PARTITIONING, "totals", OutputKeys.TABLE));
+            Map.of("rich-orders", OutputKeys.PARTITIONING, "totals", OutputKeys.TABLE),
+            Set.of());
+
+    private static final JobTopics RANK = new JobTopics(
+            Set.of("orders"),
+            List.of(),
+            Set.of("ranks"),
+            Set.of(),
+            Set.of(),
+            false,
+            Map.of("ranks", OutputKeys.REKEYED_TABLE),
+            Set.of("orders"));
 
     private Expansion() {}
 
@@ -35,7 +46,7 @@ final class Expansion {
         Path file =
                 Files.writeString(Files.createDirectories(folder.resolve("job")).resolve(PipelineFile.NAME), yaml);
         Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
-        Map<String, JobTopics> jobs = new HashMap<>(Map.of("sum", SUM, "join", JOIN, "enrich", ENRICH));
+        Map<String, JobTopics> jobs = new HashMap<>(Map.of("sum", SUM, "join", JOIN, "enrich", ENRICH, "rank", RANK));
         jobs.keySet().retainAll(typed.jobs().keySet());
         return ShortForm.expand(typed, jobs);
     }

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,6 @@ class JobOutputsTest {
 
     @Test
     void results_of_a_finite_pipeline_do_not_expire_by_their_event_time() throws IOException {
-        assertThat(withSink("path: out/").topics().get("rich-orders").config()).isEqualTo(Map.of("retention.ms", "-1"));
+        assertThat(withSink("path: out/").topics().get("rich-orders").config()).isEqualTo(TopicKind.ARCHIVE.config()).containsEntry("retention.ms", "-1");
     }
 }

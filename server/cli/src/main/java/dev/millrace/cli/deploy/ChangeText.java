@@ -17,6 +17,7 @@ public final class ChangeText {
 
     public static List<String> of(ApplyReport report, boolean dryRun) {
         List<String> lines = new ArrayList<>();
+        report.repairs().forEach((repair, outcome) -> lines.add(repair + outcome(outcome, dryRun)));
         report.topics().forEach((name, outcome) -> lines.add("create topic " + name + outcome(outcome, dryRun)));
         for (Change change : report.changes()) {
             if (change.action() != Change.Action.NONE) {

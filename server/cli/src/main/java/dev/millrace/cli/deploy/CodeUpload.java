@@ -73,7 +73,7 @@ final class CodeUpload {
                         || missing.stream().noneMatch(artifact -> problem.message()
                                 .contains(CodeStore.missingMessage(artifact.digest()))))
                 .toList();
-        return new ApplyReport(dryRun.changes(), dryRun.topics(), others);
+        return dryRun.withProblems(others);
     }
 
     void send() {

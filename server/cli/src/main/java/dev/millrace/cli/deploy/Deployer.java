@@ -76,7 +76,7 @@ public final class Deployer {
         undeclared.forEach(name -> problems.add(Problem.warning(
                 name,
                 "belongs to " + request.deployment() + ", but the file does not declare it: --prune deletes it")));
-        return new ApplyReport(report.changes(), report.topics(), problems);
+        return report.withProblems(problems);
     }
 
     /**
@@ -105,7 +105,7 @@ public final class Deployer {
             List<Problem> problems = new ArrayList<>(report.problems());
             problems.add(Problem.warning(
                     "", "the console's queries and the jobs' topics are not stored: " + e.getMessage()));
-            return new ApplyReport(report.changes(), report.topics(), problems);
+            return report.withProblems(problems);
         }
     }
 
@@ -132,7 +132,7 @@ public final class Deployer {
         }
         List<Problem> problems = new ArrayList<>(report.problems());
         problems.add(Problem.error("", "", "to roll back and leave that state behind, pass --discard-state"));
-        return new ApplyReport(report.changes(), report.topics(), problems);
+        return report.withProblems(problems);
     }
 
     /** @param check tells how to learn the outcome if the answer is lost */

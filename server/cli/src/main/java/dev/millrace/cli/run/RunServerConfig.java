@@ -84,6 +84,8 @@ final class RunServerConfig {
             // Kafka's fifty partitions spread the coordinators over a cluster. Each has files to create and to flush.
             settings.put("offsets.topic.num.partitions", "1");
             settings.put("transaction.state.log.num.partitions", "1");
+            // The next run continues, also after more than Kafka's week.
+            settings.put("offsets.retention.minutes", Integer.toString(Integer.MAX_VALUE));
         } else {
             settings.put(ServerConfig.PROCESS_ROLES, "connect");
             settings.put(ServerConfig.BOOTSTRAP_SERVERS, cluster.bootstrapServers());

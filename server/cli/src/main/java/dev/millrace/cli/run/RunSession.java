@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.EndWatch;
+import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.report.DeadLetters;
@@ -98,6 +99,7 @@ final class RunSession {
                 ? cluster
                 : BrokerAccess.of(server.bootstrapServers());
         try (Admin admin = admin(brokers);
+                Expiry ignored = Expiry.start(worker, graph);
                 Consumer<byte[], byte[]> reader =
                         RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
             var backlog = new Backlog(admin, reader);

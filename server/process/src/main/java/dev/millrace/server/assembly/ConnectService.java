@@ -9,6 +9,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -46,6 +47,7 @@ class ConnectService {
     private @Nullable String schemaRegistryUrl;
     private @Nullable Plugins sharedPlugins;
     private boolean held;
+    private volatile @Nullable Expiry expiry;
     private volatile boolean started;
     private volatile boolean stopped;
 
@@ -174,6 +176,7 @@ class ConnectService {
         if (!started) {
             here.start();
             started = true;
+            expiry = held ? null : Expiry.start(here); // A run has its own.
         }
         return here;
     }
@@ -181,6 +184,7 @@ class ConnectService {
     /** Does not wait for a start, which takes long without the brokers. */
     void stop(@Observes @Priority(Stopping.CONNECT) Stopping stopping) {
         stopped = true;
+        Optional.ofNullable(expiry).ifPresent(Expiry::close);
         if (worker != null) {
             worker.close();
         }

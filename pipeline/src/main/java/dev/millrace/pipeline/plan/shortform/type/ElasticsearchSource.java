@@ -61,6 +61,11 @@ final class ElasticsearchSource implements SourceType {
     }
 
     @Override
+    public RecordKeys recordKeys(Map<String, String> config) {
+        return RecordKeys.PRIMARY.after(config);
+    }
+
+    @Override
     public List<Topics> topics(Map<String, String> config) {
         String prefix = config.getOrDefault(PREFIX, "").strip();
         List<String> indexes = ConnectorDefinition.list(config.get(INDEXES));

@@ -94,6 +94,12 @@ record FileSource(FileFormat format) implements SourceType {
     }
 
     @Override
+    public RecordKeys recordKeys(Map<String, String> config) {
+        boolean named = !(config.getOrDefault("key.fields", "") + config.getOrDefault("schema.generation.key.fields", "")).isBlank();
+        return (named ? RecordKeys.NAMED : RecordKeys.NONE).after(config);
+    }
+
+    @Override
     public List<Topics> topics(Map<String, String> config) {
         return PluginSource.topicIn(config, "topic");
     }

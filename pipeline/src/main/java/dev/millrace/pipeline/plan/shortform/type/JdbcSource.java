@@ -70,12 +70,6 @@ final class JdbcSource implements SourceType {
         source.key().forEach(column -> draft.add("pk.fields", column, endpoint.at("key")));
         draft.set("timestamp.granularity", "exact_local");
         draft.set("producer.override.max.request.size", RECORD_BYTES_MAX);
-        if (!topics(draft.config()).stream().allMatch(Topics::isOne)) {
-            // The pipeline can't declare these topics, and a cluster may create none by itself.
-            draft.set("topic.creation.default.partitions", "-1");
-            draft.set("topic.creation.default.replication.factor", "-1");
-            topicConfig().forEach((name, value) -> draft.set("topic.creation.default." + name, value));
-        }
     }
 
     private static void selectTables(Source source, Draft draft) {
@@ -98,6 +92,11 @@ final class JdbcSource implements SourceType {
             draft.set(TOPIC_FORMAT, WITH_SCHEMA, place);
         }
         draft.set("table.name.header", "true", place);
+    }
+
+    @Override
+    public RecordKeys recordKeys(Map<String, String> config) {
+        return RecordKeys.PRIMARY.after(config);
     }
 
     @Override

@@ -39,6 +39,11 @@ record PluginSource(String connectorClass) implements SourceType {
     }
 
     @Override
+    public RecordKeys recordKeys(Map<String, String> config) {
+        return isDebezium() ? RecordKeys.OPTIONAL : RecordKeys.NONE.after(config);
+    }
+
+    @Override
     public List<Topics> topics(Map<String, String> config) {
         String prefix = config.getOrDefault(PREFIX, "").strip();
         if (prefix.isEmpty()) {

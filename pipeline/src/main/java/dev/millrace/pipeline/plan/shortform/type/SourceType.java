@@ -28,6 +28,11 @@ public interface SourceType {
     /** Returns the topics that a connector writes, before its transformations; none if its config does not tell. */
     List<Topics> topics(Map<String, String> config);
 
+    /** Returns the meaning of the keys that a connector with this config writes. */
+    default RecordKeys recordKeys(Map<String, String> config) {
+        return RecordKeys.NONE;
+    }
+
     /** Returns the settings of the topics that the pipeline creates for such a source. */
     default Map<String, String> topicConfig() {
         return Map.of();

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Topics(String start, @Nullable String family, String prefix) {
 
+    /** Stands for the topics of a source that routes its records. */
+    public static final Topics ANY = new Topics("", ".+", "");
+
     public static Topics one(String name) {
         return new Topics(name, null, "");
     }

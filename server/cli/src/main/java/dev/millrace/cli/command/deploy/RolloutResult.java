@@ -1,5 +1,6 @@
 package dev.millrace.cli.command.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.deploy.ChangeText;
@@ -24,6 +25,7 @@ final class RolloutResult {
             boolean dryRun,
             List<Change> changes,
             Map<String, Change.Outcome> topics,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Change.Outcome> repairs,
             List<Finding> problems,
             List<StatusWatch.Observed> connectors) {}
 
@@ -49,7 +51,7 @@ final class RolloutResult {
                     + (watch.client().isMillrace() ? ", or use millrace rollback NAME" : ""));
         }
         return new Result(
-                new Json(dryRun, report.changes(), report.topics(), findings, observed),
+                new Json(dryRun, report.changes(), report.topics(), report.repairs(), findings, observed),
                 lines,
                 reached && problems.stream().noneMatch(Problem::blocks) ? 0 : 1);
     }

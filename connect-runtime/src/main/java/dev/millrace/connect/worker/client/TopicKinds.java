@@ -1,0 +1,152 @@
+package dev.millrace.connect.worker.client;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.millrace.connect.deploy.TopicKind;
+import dev.millrace.connect.worker.storage.Futures;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the {@link TopicKind} of topics. Not thread-safe. */
+public final class TopicKinds implements AutoCloseable {
+
+    /** The records that are looked at for keys, at each end of a topic. */
+    private static final int SAMPLE = 100;
+
+    /** Kafka's default, for brokers that don't tell theirs. */
+    private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(7);
+
+    private static final Map<String, TimeUnit> BROKER_RETENTION = Map.of(
+            "log.retention.ms", TimeUnit.MILLISECONDS,
+            "log.retention.minutes", TimeUnit.MINUTES,
+            "log.retention.hours", TimeUnit.HOURS);
+
+    /**
+     * The settings of a topic.
+     *
+     * @param own those that are not the broker's defaults
+     * @param defaultRetentionMs the time for which the broker keeps the records of other topics; negative for no limit
+     */
+    public record Settings(Map<String, String> own, long defaultRetentionMs) {}
+
+    private final Admin admin;
+    private final Supplier<Consumer<byte[], byte[]>> readers;
+    private @Nullable Consumer<byte[], byte[]> reader;
+
+    /** @param readers creates a consumer without a group, at the first need */
+    public TopicKinds(Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
+        this.admin = admin;
+        this.readers = readers;
+    }
+
+    /**
+     * Returns the settings of topics.
+     *
+     * @param unknown receives each topic whose settings can't be read
+     */
+    public Map<String, Settings> settings(Collection<String> topics, BiConsumer<String, ConnectException> unknown) {
+        Map<String, Settings> found = new HashMap<>();
+        admin.describeConfigs(
+                        topics.stream().map(TopicKinds::resource).toList(),
+                        new DescribeConfigsOptions().includeSynonyms(true))
+                .values()
+                .forEach((topic, answer) -> {
+                    try {
+                        found.put(topic.name(), settings(Futures.get(answer, "describe topic " + topic.name())));
+                    } catch (ConnectException e) {
+                        unknown.accept(topic.name(), e);
+                    }
+                });
+        return found;
+    }
+
+    private static Settings settings(Config config) {
+        ConfigEntry retention = config.get(TopicConfig.RETENTION_MS_CONFIG);
+        List<ConfigEntry.ConfigSynonym> layers = retention == null ? List.of() : retention.synonyms();
+        return new Settings(
+                config.entries().stream()
+                        .filter(entry ->
+                                entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && entry.value() != null)
+                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
+                layers.stream()
+                        .filter(layer -> BROKER_RETENTION.containsKey(layer.name()) && layer.value() != null)
+                        .findFirst()
+                        .map(layer -> requireNonNull(BROKER_RETENTION.get(layer.name()))
+                                .toMillis(Long.parseLong(layer.value().strip())))
+                        .orElse(RETENTION_MS));
+    }
+
+    /** Returns {@code TABLE} for {@code ROWS} in a topic whose first and last records have keys, and else the given kind. */
+    public TopicKind resolve(String topic, TopicKind kind) {
+        return kind == TopicKind.ROWS && hasKeys(topic) ? TopicKind.TABLE : kind;
+    }
+
+    private boolean hasKeys(String topic) {
+        if (reader == null) {
+            reader = readers.get();
+        }
+        Consumer<byte[], byte[]> consumer = reader;
+        var keys = new Keys();
+        for (TopicPartition partition : TopicScan.partitions(consumer, topic)) {
+            List<TopicPartition> one = List.of(partition);
+            long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
+            long end = requireNonNull(consumer.endOffsets(one).get(partition));
+            for (long from : end - start > SAMPLE ? List.of(start, end - SAMPLE) : List.of(start)) {
+                consumer.assign(one);
+                consumer.seek(partition, from);
+                TopicScan.read(consumer, one, record -> {
+                    keys.some |= record.key() != null;
+                    keys.lacking |= record.key() == null && record.value() != null; // An empty table has a record without both.
+                    return record.offset() < from + SAMPLE;
+                });
+            }
+        }
+        return keys.some && !keys.lacking;
+    }
+
+    private static final class Keys {
+        boolean some;
+        boolean lacking;
+    }
+
+    /** Gives a topic the settings of a kind, in one step. */
+    public void change(String topic, TopicKind kind) {
+        List<AlterConfigOp> changes = TopicKind.SETTINGS.stream()
+                .map(name -> new AlterConfigOp(
+                        new ConfigEntry(name, kind.config().get(name)),
+                        kind.config().containsKey(name) ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
+                .toList();
+        Futures.get(
+                admin.incrementalAlterConfigs(Map.of(resource(topic), changes)).all(), "change topic " + topic);
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+
+    @Override
+    public void close() {
+        if (reader != null) {
+            reader.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+}

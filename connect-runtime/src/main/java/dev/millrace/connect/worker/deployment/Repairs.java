@@ -1,0 +1,148 @@
+package dev.millrace.connect.worker.deployment;
+
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ClaimRules;
+import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Repair;
+import dev.millrace.connect.deploy.StaleOffsets;
+import dev.millrace.connect.deploy.Step;
+import dev.millrace.connect.deploy.TopicKind;
+import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.SourceReload;
+import dev.millrace.connect.worker.client.DeclaredTopics;
+import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.storage.Futures;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+
+/** Finds the existing topics of a request that lack their kind, and the sources that would continue behind the rows of a deleted topic. */
+final class Repairs implements Repair.Finder {
+
+    private static final int NAMED_MAX = 5;
+
+    private final ConnectWorker worker;
+    private final ApplyRequest request;
+    private final TopicKinds kinds;
+    private final Admin admin;
+    private final Map<String, ApplyRequest.Topic> declared = new HashMap<>();
+
+    /** @param request with its claims */
+    Repairs(ConnectWorker worker, ApplyRequest request, TopicKinds kinds) {
+        this.worker = worker;
+        this.request = request;
+        this.kinds = kinds;
+        this.admin = worker.worker().admin();
+        request.topics().forEach(topic -> declared.put(topic.name(), topic));
+    }
+
+    @Override
+    public List<Repair> find(List<Step> steps, Consumer<Problem> problems) {
+        // A claim of one topic that the request does not declare means that its client looks after the topics.
+        List<ApplyRequest.Wanted> writers = request.connectors().stream()
+                .filter(wanted -> !wanted.claims().isEmpty()
+                        && wanted.claims().stream()
+                                .allMatch(claim -> ClaimRules.isPrefix(claim) || declared.containsKey(claim)))
+                .toList();
+        if (writers.isEmpty() && declared.isEmpty()) {
+            return List.of();
+        }
+        Set<String> existing = new TreeSet<>(Futures.get(admin.listTopics().names(), "list topics"));
+        existing.removeIf(topic -> !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
+        Map<String, TopicKinds.Settings> settings = kinds.settings(
+                existing,
+                (topic, e) -> problems.accept(Problem.warning(
+                        "", "topic " + topic + " may lose records before they are read: " + e.getMessage())));
+        List<Repair> repairs = new ArrayList<>();
+        for (Step step : steps) {
+            writers.stream()
+                    .filter(wanted -> wanted.name().equals(step.connector()) && !step.change().job())
+                    .flatMap(source -> reload(step, source.claims(), existing, settings, problems).stream())
+                    .forEach(repairs::add);
+        }
+        new TreeMap<>(settings)
+                .forEach((topic, present) -> wantedKind(topic, writers)
+                        .filter(kind -> kind.replaces(present.own()))
+                        .ifPresent(kind -> repairs.add(change(topic, resolved(topic, kind, problems)))));
+        return repairs;
+    }
+
+    private static Optional<ApplyRequest.Wanted> writerOf(String topic, List<ApplyRequest.Wanted> writers) {
+        return writers.stream()
+                .filter(wanted -> ClaimRules.covers(wanted.claims(), topic))
+                .findFirst();
+    }
+
+    private Optional<TopicKind> wantedKind(String topic, List<ApplyRequest.Wanted> writers) {
+        if (declared.containsKey(topic)) {
+            return TopicKind.of(declared.get(topic).config());
+        }
+        return writerOf(topic, writers)
+                .map(ApplyRequest.Wanted::config)
+                .filter(TopicCreationRules::isUsedBy)
+                .flatMap(source -> TopicKind.of(
+                        Objects.requireNonNullElse(TopicCreationRules.of(source).topic(topic).configs(), Map.of())));
+    }
+
+    private TopicKind resolved(String topic, TopicKind kind, Consumer<Problem> problems) {
+        try {
+            return kinds.resolve(topic, kind);
+        } catch (KafkaException e) {
+            problems.accept(Problem.warning("", "the keys of topic " + topic + " are not known: " + e.getMessage()));
+            return kind;
+        }
+    }
+
+    /** A login with the rights that earlier releases asked for may not change topics, and still has to deploy. */
+    private Repair change(String topic, TopicKind kind) {
+        return new Repair(
+                "change topic " + topic + " to " + kind.effect(), false, () -> kinds.change(topic, kind), () -> {});
+    }
+
+    private Optional<Repair> reload(
+            Step source,
+            List<String> claims,
+            Set<String> existing,
+            Map<String, TopicKinds.Settings> settings,
+            Consumer<Problem> problems) {
+        Set<String> established =
+                existing.stream().filter(topic -> ClaimRules.covers(claims, topic)).collect(Collectors.toSet());
+        // A client that asks for a deleted topic has the broker create it again, with the defaults.
+        Set<String> withDefaults = established.stream()
+                .filter(topic -> settings.containsKey(topic) && TopicKind.isOpenIn(settings.get(topic).own()))
+                .collect(Collectors.toSet());
+        if (!withDefaults.isEmpty()) {
+            established.removeAll(new DeclaredTopics(admin).neverWritten(withDefaults));
+        }
+        Map<String, String> config = Objects.requireNonNull(source.after()).config();
+        var reload = new SourceReload(worker, source.connector(), config, new StaleOffsets(config, claims, established));
+        List<String> tables = reload.partitions().stream()
+                .map(partition -> String.valueOf(partition.getOrDefault("table", partition.get("shard"))))
+                .distinct()
+                .sorted()
+                .toList();
+        if (tables.isEmpty()) {
+            return Optional.empty();
+        }
+        String what = established.isEmpty()
+                ? "all its input"
+                : tables.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+                        + (tables.size() > NAMED_MAX ? " and " + (tables.size() - NAMED_MAX) + " more" : "");
+        problems.accept(Problem.warning(
+                source.connector(),
+                "the topic that had its rows is gone, so it reads " + what + " again: a target without keys, or a job"
+                        + " that has kept its state, gets those rows a second time"));
+        return Optional.of(new Repair("reset offsets of " + source.connector(), true, reload::begin, reload::end));
+    }
+}

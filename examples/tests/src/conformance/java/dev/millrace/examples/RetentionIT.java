@@ -1,0 +1,237 @@
+package dev.millrace.examples;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import dev.millrace.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Operates pipelines on a server whose default retention is one second, so that some seconds stand for a month. */
+@Tag("long")
+class RetentionIT {
+
+    private static final String DOUBLE = """
+            import dev.millrace.streams.*;
+
+            public class Twice implements Job {
+                record Click(long id, java.time.Instant at) {}
+                record Result(long id) {}
+
+                public Topology build(JobContext context) {
+                    var builder = new StreamsBuilder();
+                    builder.stream("%s", Click.class, Click::at).mapValues(click -> new Result(2 * click.id())).to("%s");
+                    return builder.build();
+                }
+            }
+            """;
+
+    private static final String COUNT = """
+            import dev.millrace.streams.*;
+            import dev.millrace.streams.kstream.*;
+
+            public class Count implements Job {
+                record Customer(long id, String country) {}
+
+                public Topology build(JobContext context) {
+                    var builder = new StreamsBuilder();
+                    builder.table("crm.customers", Long.class, Customer.class)
+                            .groupBy((id, customer) -> KeyValue.pair(customer.country(), customer))
+                            .count()
+                            .toStream()
+                            .to("countries");
+                    return builder.build();
+                }
+            }
+            """;
+
+    @TempDir
+    static Path folder;
+
+    private static Terminal terminal;
+    private static Command server;
+    private static Admin admin;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        int port = FreePorts.firstOf(2);
+        terminal = new Terminal(folder);
+        server = terminal.start("bin/millrace server"
+                + Stream.of(
+                                "listeners=PLAINTEXT://127.0.0.1:" + port,
+                                "http.listeners=http://127.0.0.1:" + (port + 1),
+                                "log.retention.ms=1000",
+                                "log.retention.check.interval.ms=1000",
+                                "log.initial.task.delay.ms=0",
+                                "log.segment.delete.delay.ms=0",
+                                "group.initial.rebalance.delay.ms=0",
+                                "offsets.topic.num.partitions=1",
+                                "transaction.state.log.num.partitions=1")
+                        .map(setting -> " --override " + setting)
+                        .collect(Collectors.joining()));
+        server.awaitOutput("millrace ready");
+        terminal.export("MILLRACE_URL", "http://127.0.0.1:" + (port + 1));
+        admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port));
+    }
+
+    @AfterAll
+    static void stopServer() throws IOException {
+        admin.close();
+        terminal.close();
+    }
+
+    @Test
+    void old_events_wait_for_a_paused_sink_and_then_leave_the_disk() throws Exception {
+        write("clicks.csv", "id,at\n" + clicks(0, 1));
+        write("Twice.java", DOUBLE.formatted("clicks", "doubled"));
+        write("web.yaml", """
+                name: web
+                sources: {clicks: {path: clicks.csv, follow: true}}
+                jobs: {twice: {source: Twice.java}}
+                sinks: {report: {url: "jdbc:sqlite:web.db"}}
+                """);
+        apply("web.yaml");
+        terminal.run("bin/millrace pause web-report");
+        long read = offset("doubled", OffsetSpec.latest());
+
+        for (int round = 0; round < 2; round++) {
+            long end = offset("clicks", OffsetSpec.latest());
+            Files.writeString(folder.resolve("clicks.csv"), clicks(1 + 50 * round, 50), APPEND);
+            await().until(() -> offset("clicks", OffsetSpec.earliest()) > end + 50);
+        }
+        assertThat(offset("doubled", OffsetSpec.earliest())).isLessThanOrEqualTo(read);
+        terminal.run("bin/millrace resume web-report");
+
+        awaitRows("web.db", "SELECT count(*) || ' ' || sum(id) AS row FROM doubled", "101 10100");
+        server.awaitResult(() -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
+        terminal.run("bin/millrace restart web");
+        assertThat(terminal.run("bin/millrace describe web")).doesNotContainIgnoringCase("lost");
+    }
+
+    @Test
+    void a_late_job_gets_a_whole_table_and_a_deleted_topic_is_loaded_again() throws Exception {
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("crm.db")).useHandle(handle -> handle.createScript("""
+                CREATE TABLE customers(id INTEGER PRIMARY KEY, country TEXT);
+                INSERT INTO customers VALUES (1, 'NO'), (2, 'NO'), (3, 'JP');
+                CREATE TABLE visits(page TEXT);
+                INSERT INTO visits VALUES ('a'), ('a');
+                """).execute());
+        String pipeline = """
+                name: crm
+                sources: {crm: {url: "jdbc:sqlite:crm.db", follow: true}}
+                sinks: {copy: {url: "jdbc:sqlite:copy.db", from: %s}}
+                """;
+        write("crm.yaml", pipeline.formatted("crm"));
+        apply("crm.yaml");
+        awaitRows("copy.db", "SELECT count(*) AS row FROM visits", "2");
+        await().until(() -> offset("crm.visits", OffsetSpec.earliest()) > 0);
+        await().until(() -> setting("crm.customers", "cleanup.policy").equals("compact"));
+
+        write("Count.java", COUNT);
+        write("crm.yaml", pipeline.formatted("[crm, count]") + "jobs: {count: {source: Count.java}}\n");
+        assertThat(apply("crm.yaml")).doesNotContain("reset offsets");
+        awaitRows("copy.db", "SELECT key || value AS row FROM countries ORDER BY 1", "JP1", "NO2");
+
+        terminal.run("bin/millrace delete crm");
+        admin.deleteTopics(List.of("crm.customers")).all().get();
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("copy.db")).useHandle(handle -> handle.execute("DELETE FROM customers"));
+        assertThat(apply("crm.yaml")).contains("reset offsets of crm-crm: done", "reads customers again");
+        awaitRows("copy.db", "SELECT count(*) AS row FROM customers", "3");
+        awaitRows("copy.db", "SELECT count(*) AS row FROM visits", "2");
+    }
+
+    @Test
+    void apply_corrects_earlier_topics_and_parts_report_deleted_records() throws Exception {
+        admin.createTopics(List.of(
+                        new NewTopic("people", 1, (short) 1),
+                        new NewTopic("taps", 1, (short) 1).configs(Map.of("retention.ms", "-1"))))
+                .all()
+                .get();
+        write("people.csv", "id\n1\n");
+        write("taps.csv", "id,at\n" + clicks(0, 5));
+        write("Taps/Twice.java", DOUBLE.formatted("taps", "tapped"));
+        String pipeline = """
+                name: app
+                sources: {people: {path: people.csv, key: id}, taps: {path: taps.csv, follow: true}}
+                sinks: {store: {url: "jdbc:sqlite:app.db", from: [people, taps]}}
+                """;
+        write("app.yaml", pipeline);
+        assertThat(apply("app.yaml"))
+                .contains("change topic people to keep the last row of each key: done")
+                .doesNotContain("topic taps");
+        assertThat(setting("people", "cleanup.policy")).isEqualTo("compact");
+        assertThat(setting("taps", "retention.ms")).isEqualTo("-1");
+        awaitRows("app.db", "SELECT count(*) AS row FROM taps", "5");
+
+        terminal.run("bin/millrace stop app-store");
+        long read = offset("taps", OffsetSpec.latest());
+        Files.writeString(folder.resolve("taps.csv"), clicks(5, 20), APPEND);
+        await().until(() -> offset("taps", OffsetSpec.latest()) > read + 20);
+        admin.deleteRecords(Map.of(new TopicPartition("taps", 0), RecordsToDelete.beforeOffset(read + 7))).all().get();
+        terminal.run("bin/millrace resume app-store");
+        write("app.yaml", pipeline + "jobs: {late: {source: Taps/Twice.java}}\n");
+        apply("app.yaml");
+
+        server.awaitResult(() -> assertThat(terminal.run("bin/millrace describe app"))
+                .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps"));
+    }
+
+    private static String clicks(int first, int count) {
+        return IntStream.range(first, first + count)
+                .mapToObj(id -> id + ",2015-01-01T00:00:00Z\n")
+                .collect(Collectors.joining());
+    }
+
+    private static void write(String file, String text) throws IOException {
+        Files.createDirectories(folder.resolve(file).getParent());
+        Files.writeString(folder.resolve(file), text);
+    }
+
+    private static String apply(String file) throws IOException {
+        return terminal.run("bin/millrace apply --settle 0 " + file);
+    }
+
+    private static void awaitRows(String database, String query, String... expected) {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(Sql.rows("jdbc:sqlite:" + folder.resolve(database), query))
+                        .extracting(row -> String.valueOf(row.get("row")))
+                        .containsExactly(expected));
+    }
+
+    private static long offset(String topic, OffsetSpec which) throws Exception {
+        var partition = new TopicPartition(topic, 0);
+        return admin.listOffsets(Map.of(partition, which)).partitionResult(partition).get().offset();
+    }
+
+    private static String setting(String topic, String name) throws Exception {
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name).value();
+    }
+
+    private static long bytesOf(String topic) {
+        return Stream.of(folder.resolve("data").resolve(topic + "-0").toFile().listFiles())
+                .filter(file -> file.getName().contains(".log"))
+                .mapToLong(File::length)
+                .sum();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.millrace.pipeline.expiry;
+
+import dev.millrace.connect.plan.PlanImage;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.graph.Subscriber;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Repeats an {@link ExpiryRound} on a thread of its own, on the first worker of a group. Rounds are frequent after a change of the
+ * connectors, when new topics get their first rows, and then become rare.
+ */
+public final class Expiry implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
+
+    private static final long PAUSE_MS_MIN = 1_000;
+    /** A broker checks its retention as often. */
+    private static final long PAUSE_MS_MAX = 300_000;
+
+    private static final int ROUNDS_PER_RETENTION = 10;
+    /** A short run is spared the work, as a broker spares it. */
+    private static final long RUN_DELAY_MS = 30_000;
+
+    private final ConnectWorker worker;
+    private final List<Subscriber> ofRun;
+    private final InstantSource clock = InstantSource.system();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
+        var created = new Thread(null, work, "pipeline-expiry", 0, false);
+        created.setDaemon(true);
+        return created;
+    });
+    private long planVersion = -1;
+    private long pauseMs;
+    private long waitedMs;
+
+    private Expiry(ConnectWorker worker, List<Subscriber> ofRun, long delayMs) {
+        this.worker = worker;
+        this.ofRun = ofRun;
+        var unused = thread.scheduleWithFixedDelay(this::tick, delayMs, PAUSE_MS_MIN, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts for the pipelines that are deployed on a started worker. */
+    public static Expiry start(ConnectWorker worker) {
+        return new Expiry(worker, List.of(), PAUSE_MS_MIN);
+    }
+
+    /** Starts for a run, whose sinks and jobs may be in other processes. */
+    public static Expiry start(ConnectWorker worker, Graph run) {
+        return new Expiry(
+                worker, run.parts().stream().map(Part::input).filter(Objects::nonNull).toList(), RUN_DELAY_MS);
+    }
+
+    private void tick() {
+        try {
+            RunningWorker running = worker.worker();
+            PlanImage plan = running.storage().plan().image();
+            if (plan.version() != planVersion) {
+                planVersion = plan.version();
+                pauseMs = PAUSE_MS_MIN;
+            }
+            waitedMs += PAUSE_MS_MIN;
+            if (waitedMs >= pauseMs && !plan.connectors().isEmpty() && isFirst(running)) {
+                waitedMs = 0;
+                pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
+                round(running);
+            }
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                LOG.warn("Old events stay, will try again: error={}", e.toString());
+            }
+        }
+    }
+
+    private boolean isFirst(RunningWorker running) {
+        List<String> workers = List.copyOf(running.workers());
+        return !workers.isEmpty() && Collections.min(workers).equals(worker.settings().workerId());
+    }
+
+    private void round(RunningWorker running) {
+        worker.catchUp();
+        try (TopicKinds kinds = running.topicKinds()) {
+            new ExpiryRound(running.admin(), kinds, Scope.of(worker, ofRun))
+                    .run(clock.millis())
+                    .ifPresent(retentionMs ->
+                            pauseMs = Math.max(PAUSE_MS_MIN, Math.min(pauseMs, retentionMs / ROUNDS_PER_RETENTION)));
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.connect.deploy.TopicKind;
+import dev.millrace.connect.task.TopicCreationRules;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
+import dev.millrace.pipeline.plan.shortform.type.SourceType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.streams.plan.OutputKeys;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.config.TopicConfig;
+
+/**
+ * Decides the {@link TopicKind} of the topics that a pipeline writes, unless its file has their retention. A topic with keys is compacted
+ * only if that takes no record from a part that counts or appends each one.
+ */
+final class Retention {
+
+    private static final String CREATION = TopicCreationRules.PREFIX + "default.";
+
+    /** The kind is decided when all readers are known. */
+    private record Written(Topics topics, Supplier<TopicKind> kind) {}
+
+    private final List<Written> written = new ArrayList<>();
+    private final List<Predicate<Topics>> readersOfEachRecord = new ArrayList<>();
+    private final Set<String> tablesOfJobs = new HashSet<>();
+    private final Set<String> readAgain = new HashSet<>();
+
+    /** @param finite whether the pipeline ends; its results then stay for later runs */
+    void addJobs(Collection<JobTopics> jobs, boolean finite) {
+        for (JobTopics job : jobs) {
+            tablesOfJobs.addAll(job.readAsTables());
+            readersOfEachRecord.add(topics ->
+                    job.inputs().stream().anyMatch(input -> topics.includes(input) && !job.readAsTables().contains(input))
+                            || job.inputPatterns().stream().anyMatch(topics::meets));
+            job.outputs().forEach(name -> {
+                Topics topic = Topics.one(name);
+                written.add(new Written(topic, () -> switch (job.outputKeys().getOrDefault(name, OutputKeys.GIVEN)) {
+                    case TABLE -> TopicKind.TABLE;
+                    case REKEYED_TABLE -> TopicKind.ROWS;
+                    case PARTITIONING, GIVEN -> ofEvents(topic, finite ? TopicKind.ARCHIVE : TopicKind.EVENTS);
+                }));
+            });
+        }
+    }
+
+    void addSource(Writer writer, SourceType type, Map<String, String> config) {
+        RecordKeys keys = type.recordKeys(config);
+        writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
+    }
+
+    /** Adds a reader that appends records, or whose use of keys is not known. */
+    void addAppending(Subscription sink) {
+        readersOfEachRecord.add(sink::reads);
+    }
+
+    /** Adds a topic that a sink reads from its beginning at each start, for the last row of each key. */
+    void addReadAgain(String topic) {
+        readAgain.add(topic);
+    }
+
+    /** Adds a topic of bad records, which are the only copies of their rows. */
+    void addDeadLetters(String topic) {
+        written.add(new Written(Topics.one(topic), () -> TopicKind.ARCHIVE));
+    }
+
+    private TopicKind ofSource(Topics topics, RecordKeys keys) {
+        return switch (keys) {
+            case NONE -> ofEvents(topics, TopicKind.EVENTS);
+            case PRIMARY -> TopicKind.ROWS;
+            case NAMED -> unlessEachCounts(topics, TopicKind.TABLE);
+            case OPTIONAL -> unlessEachCounts(topics, TopicKind.ROWS);
+        };
+    }
+
+    /** A job may take the keys of its table from the values, so the keys of the topic say nothing. */
+    private TopicKind ofEvents(Topics topics, TopicKind usual) {
+        return tablesOfJobs.stream().anyMatch(topics::includes) ? TopicKind.ARCHIVE : usual;
+    }
+
+    private TopicKind unlessEachCounts(Topics topics, TopicKind compacted) {
+        return readersOfEachRecord.stream().anyMatch(reads -> reads.test(topics)) ? TopicKind.ARCHIVE : compacted;
+    }
+
+    /** Returns the topics, each with the settings of its kind. */
+    Map<String, Pipeline.Topic> complete(Map<String, Pipeline.Topic> topics) {
+        Map<String, Pipeline.Topic> completed = new LinkedHashMap<>(topics);
+        completed.replaceAll((name, topic) -> {
+            Map<String, String> config = new LinkedHashMap<>(topic.config());
+            if (TopicKind.isOpenIn(config)) {
+                kindOf(name).ifPresent(kind -> config.putAll(kind.config()));
+            } else if (readAgain.contains(name)) {
+                config.putIfAbsent(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
+            }
+            return new Pipeline.Topic(topic.partitions(), topic.replicationFactor(), config);
+        });
+        return completed;
+    }
+
+    /** A family's prefix may begin the names of other parts' topics too, so it counts last. */
+    private Optional<TopicKind> kindOf(String name) {
+        if (readAgain.contains(name)) {
+            return Optional.of(TopicKind.TABLE);
+        }
+        return kindOf(topics -> topics.isOne() && topics.includes(name)).or(() -> kindOf(topics -> topics.includes(name)));
+    }
+
+    private Optional<TopicKind> kindOf(Predicate<Topics> selected) {
+        return written.stream()
+                .filter(each -> selected.test(each.topics()))
+                .map(each -> each.kind().get())
+                .reduce(TopicKind::and);
+    }
+
+    /** Has a source create those of its topics that the pipeline can't declare: a cluster may create none by itself. */
+    void addTo(Draft source, Writer writer, SourceType type) {
+        if (writer.topics() != null && writer.known().stream().allMatch(Topics::isOne)) {
+            return;
+        }
+        source.set(CREATION + "partitions", "-1");
+        source.set(CREATION + "replication.factor", "-1");
+        type.topicConfig().forEach((name, value) -> source.set(CREATION + name, value));
+        if (TopicKind.isOpenIn(ConnectorDefinition.withPrefix(CREATION, source.config()))) {
+            kindOf(writer.known()::contains)
+                    .orElseGet(() -> ofSource(Topics.ANY, type.recordKeys(source.config())))
+                    .config()
+                    .forEach((name, value) -> source.set(CREATION + name, value));
+        }
+    }
+}
