@@ -13,7 +13,8 @@ import java.util.Set;
  * @param encodes whether it changes the serialized bytes as a whole
  * @param optionalForReaders whether its owner lets a reader go on that can't run it, as one without the key of a field
  */
-public record Rule(String name, String type, String mode, boolean enabled, boolean encodes, boolean optionalForReaders) {
+public record Rule(
+        String name, String type, String mode, boolean enabled, boolean encodes, boolean optionalForReaders) {
 
     private static final String ENCODING_RULES = "encodingRules";
     private static final Set<String> NOT_IN_CLIENTS = Set.of("NONE", "GATEWAY", "SERVER");

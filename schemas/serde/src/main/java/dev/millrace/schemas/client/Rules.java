@@ -32,7 +32,8 @@ public final class Rules {
     void requireNone(StoredSchema schema, Rule.Use use, String name) {
         needed(schema, use).ifPresent(rule -> {
             throw new RegistryRefusedException(name + " has the " + rule + ", and Millrace runs no rules: "
-                    + (use == Rule.Use.WRITE ? "write" : "read") + " with Confluent's client, or do without the rule by setting "
+                    + (use == Rule.Use.WRITE ? "write" : "read")
+                    + " with Confluent's client, or do without the rule by setting "
                     + PREFIX + rule.name() + SUFFIX + " to true");
         });
     }

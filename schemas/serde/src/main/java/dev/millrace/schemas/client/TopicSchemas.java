@@ -111,7 +111,8 @@ public final class TopicSchemas {
             String name = "schema " + id;
             StoredSchema stored = required(registry.byId(id, subject), name, "correct " + RegistryConfig.USE_ID);
             rules.requireNone(stored, Rule.Use.WRITE, name);
-            return checked(new Writing(id, SchemaLinker.link(registry, stored, name)), own, name, RegistryConfig.ID_STRICT);
+            return checked(
+                    new Writing(id, SchemaLinker.link(registry, stored, name)), own, name, RegistryConfig.ID_STRICT);
         }
         if (config.getBoolean(RegistryConfig.USE_LATEST)) {
             String name = "subject " + subject;

@@ -103,7 +103,9 @@ class ContractsTest {
         void a_reader_of_the_latest_version_is_refused_for_a_migration_on_its_way(int migrating, boolean refused) {
             for (int number = 1; number <= 3; number++) {
                 String rules = number == migrating ? ",'ruleSet':{'migrationRules':[{'mode':'UPGRADE'}]}" : "";
-                answers.put("/subjects/t-value/versions/" + number + "?deleted=true", version("t-value", number, "long", rules));
+                answers.put(
+                        "/subjects/t-value/versions/" + number + "?deleted=true",
+                        version("t-value", number, "long", rules));
             }
             answers.put("/subjects/t-value/versions/latest", answers.get("/subjects/t-value/versions/3?deleted=true"));
             answers.put("/schemas/ids/1?subject=t-value", answers.get("/subjects/t-value/versions/1?deleted=true"));
@@ -176,7 +178,8 @@ class ContractsTest {
         @Test
         void references_are_in_the_context_of_the_answer() {
             String reference = ",'references':[{'name':'F','subject':'f','version':1}]";
-            String fixed = "{'subject':'%s','schema':'{~'type~':~'fixed~',~'name~':~'F~',~'size~':%d}'}".replace('~', '\\');
+            String fixed =
+                    "{'subject':'%s','schema':'{~'type~':~'fixed~',~'name~':~'F~',~'size~':%d}'}".replace('~', '\\');
             answers.put("/schemas/ids/1?subject=orders-value", version(":.eu:orders-value", 1, "F", reference));
             answers.put("/subjects/f/versions/1?deleted=true", fixed.formatted("f", 1));
             answers.put("/subjects/:.eu:f/versions/1?deleted=true", fixed.formatted(":.eu:f", 2));
@@ -193,7 +196,8 @@ class ContractsTest {
     }
 
     private static String version(String subject, int version, String type, String more) {
-        return "{'id':1,'subject':'" + subject + "','version':" + version + ",'schema':'\\'" + type + "\\''" + more + "}";
+        return "{'id':1,'subject':'" + subject + "','version':" + version + ",'schema':'\\'" + type + "\\''" + more
+                + "}";
     }
 
     private static Schema read(TopicSchemas schemas, String topic, Headers headers) {

@@ -74,8 +74,9 @@ public record FoundType(String name, @Nullable String format) {
                     && !symbolsAreSet
                     && text.endsWith(".000")
                     && THOUSANDS.matcher(text).matches()) {
-                throw new MalformedRowException("has a point that may separate thousands or a fraction, unlike the first"
-                        + " rows (set csv.decimal.char=, and csv.thousands.char=. or csv.decimal.char=.)");
+                throw new MalformedRowException(
+                        "has a point that may separate thousands or a fraction, unlike the first"
+                                + " rows (set csv.decimal.char=, and csv.thousands.char=. or csv.decimal.char=.)");
             }
             if (isNumber) {
                 return Numbers.notFinite(text) == null ? checkedNumber(value, symbols.plain(text), field) : value;
