@@ -56,15 +56,16 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
                     : null;
             if (cut != null) {
                 consumer.seek(partition, cut);
-            } else {
-                seek(partition, policy);
+                continue;
             }
+            long next = offsetBy(policy, partition);
+            consumer.seek(partition, next);
             if (invalid instanceof OffsetOutOfRangeException outside) {
                 gaps.onLost(
                         partition.topic(),
-                        consumer.position(partition) - requireNonNull(outside.offsetOutOfRangePartitions().get(partition)));
+                        next - requireNonNull(outside.offsetOutOfRangePartitions().get(partition)));
             } else if (policy.equals("earliest")) {
-                gaps.onBeginning(partition, consumer.position(partition));
+                gaps.onBeginning(partition, next);
             }
         }
     }
@@ -75,22 +76,19 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
                 : "no committed offset";
     }
 
-    private void seek(TopicPartition partition, String policy) {
-        switch (policy) {
-            case "earliest" -> consumer.seekToBeginning(Set.of(partition));
-            case "latest" -> consumer.seekToEnd(Set.of(partition));
-            default -> seekBack(partition, Duration.parse(policy.substring(BY_DURATION.length())));
+    /** The consumer's {@code position} would fail while another partition has no offset yet. */
+    private long offsetBy(String policy, TopicPartition partition) {
+        if (policy.equals("earliest")) {
+            return requireNonNull(consumer.beginningOffsets(Set.of(partition)).get(partition));
         }
-    }
-
-    private void seekBack(TopicPartition partition, Duration duration) {
-        long fromMs = Math.max(0, wallClockMs.getAsLong() - duration.toMillis());
+        long end = requireNonNull(consumer.endOffsets(Set.of(partition)).get(partition));
+        if (policy.equals("latest")) {
+            return end;
+        }
+        Duration age = Duration.parse(policy.substring(BY_DURATION.length()));
+        long fromMs = Math.max(0, wallClockMs.getAsLong() - age.toMillis());
         OffsetAndTimestamp first =
                 consumer.offsetsForTimes(Map.of(partition, fromMs)).get(partition);
-        if (first == null) {
-            consumer.seekToEnd(Set.of(partition));
-        } else {
-            consumer.seek(partition, first.offset());
-        }
+        return first == null ? end : first.offset();
     }
 }
