@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.definition;
 
-import jakarta.ws.rs.PUT;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
