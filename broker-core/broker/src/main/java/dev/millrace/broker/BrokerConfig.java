@@ -114,7 +114,12 @@ public final class BrokerConfig {
                     + cluster.interBrokerListener() + ": name the listener for other brokers");
         }
         this.security = new NodeSecurity(settings, cluster, listeners, controllerListeners);
-        this.network = network(settings, listeners, security, settings.intOf("num.network.threads"), DescriptorLimit.OF_PROCESS.connections());
+        this.network = network(
+                settings,
+                listeners,
+                security,
+                settings.intOf("num.network.threads"),
+                DescriptorLimit.OF_PROCESS.connections());
         this.metadataLogDir = metadataLogDir(settings, logDirs);
         CordonedLogDirs cordoned = cordonedLogDirs(settings, logDirs);
         this.controllerSettings = controller(settings, cordoned)
@@ -197,7 +202,12 @@ public final class BrokerConfig {
 
     /** Returns the settings of the controller's own server, which keeps busy clients from delaying elections and heartbeats. */
     NetworkConfig controllerNetwork() {
-        return network(settings, Objects.requireNonNull(controllerListeners), security, 1, DescriptorLimit.OF_PROCESS.sideConnections());
+        return network(
+                settings,
+                Objects.requireNonNull(controllerListeners),
+                security,
+                1,
+                DescriptorLimit.OF_PROCESS.sideConnections());
     }
 
     /** Returns warnings for the operator, one line each, such as Kafka settings that have no effect here. */
@@ -345,7 +355,8 @@ public final class BrokerConfig {
     /** Applies the dynamic connection limits of the image to the server. */
     void limitConnections(ClusterImage image, NetworkServer server) {
         BrokerConfigLayers layers = BrokerConfigLayers.of(image, nodeId, Map.of());
-        server.limitConnections(ConnectionSettings.of(settings, listeners, layers).atMost(DescriptorLimit.OF_PROCESS.connections()));
+        server.limitConnections(
+                ConnectionSettings.of(settings, listeners, layers).atMost(DescriptorLimit.OF_PROCESS.connections()));
     }
 
     /** Returns the number of threads in the disk pool, including dynamic settings. */
@@ -481,7 +492,8 @@ public final class BrokerConfig {
                         settings.intOf("log.cleaner.io.buffer.size") / sharing / CLEANER_BUFFERS));
     }
 
-    private static NetworkConfig network(Settings settings, Listeners listeners, NodeSecurity security, int threads, int connectionsMax) {
+    private static NetworkConfig network(
+            Settings settings, Listeners listeners, NodeSecurity security, int threads, int connectionsMax) {
         int requestBytesMax = settings.intOf("socket.request.max.bytes");
         long queuedBytesMax = settings.longOf("queued.max.request.bytes");
         if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {

@@ -7,8 +7,8 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.OwnTopics;
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.answer.ConnectorOffsets.Entry;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.answer.ConnectorOffsets.Entry;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.deployment.Deployments;
 import java.time.InstantSource;
@@ -52,7 +52,8 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
 
     /** Returns a message about the result. */
     public String alter(ConnectorOffsets wanted) {
-        return worker.alterOffsets(connector, wanted.offsets() == null ? wanted : new ConnectorOffsets(checked(wanted.offsets())));
+        return worker.alterOffsets(
+                connector, wanted.offsets() == null ? wanted : new ConnectorOffsets(checked(wanted.offsets())));
     }
 
     /** Checks like {@link #alter}, since an administrator may restore them. */
@@ -83,7 +84,9 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
         Map<String, @Nullable Object> shown = new LinkedHashMap<>();
         partition.forEach((name, value) -> shown.put(
                 name,
-                value instanceof String text ? LiteralSecrets.BY_NAME.replace(name, text, any -> LiteralSecrets.HIDDEN) : value));
+                value instanceof String text
+                        ? LiteralSecrets.BY_NAME.replace(name, text, any -> LiteralSecrets.HIDDEN)
+                        : value));
         return shown;
     }
 
@@ -130,9 +133,13 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
                         .filter(saved -> placeholder.equals(SAVED + saved.number()))
                         .flatMap(saved -> saved.offsets().stream())
                         .toList();
-        return entries.stream().collect(Collectors.groupingBy(entry -> key(shown(entry.partition())))).entrySet().stream()
+        return entries.stream()
+                .collect(Collectors.groupingBy(entry -> key(shown(entry.partition()))))
+                .entrySet()
+                .stream()
                 .filter(alike -> alike.getValue().size() == 1)
-                .collect(Collectors.toMap(Map.Entry::getKey, alike -> alike.getValue().get(0)));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, alike -> alike.getValue().get(0)));
     }
 
     /** JSON gives a number another class than the offset store does. */

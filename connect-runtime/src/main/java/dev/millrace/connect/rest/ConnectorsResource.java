@@ -255,8 +255,10 @@ public final class ConnectorsResource {
     @PATCH
     @Path("/{connector}/offsets")
     @Needs(HttpRole.OPERATE)
-    public Message alterOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets offsets, @Context Caller caller) {
-        return new Message(CallerOffsets.of(caller.role(), worker, connector).alter(offsets == null ? new ConnectorOffsets(List.of()) : offsets));
+    public Message alterOffsets(
+            @PathParam("connector") String connector, @Nullable ConnectorOffsets offsets, @Context Caller caller) {
+        return new Message(CallerOffsets.of(caller.role(), worker, connector)
+                .alter(offsets == null ? new ConnectorOffsets(List.of()) : offsets));
     }
 
     @DELETE

@@ -75,7 +75,7 @@ public final class DeadLettersResource {
                         connector,
                         ids.stream().map(String::valueOf).collect(Collectors.toSet()),
                         Objects.requireNonNullElse(selection.limit(), REPLAY_LIMIT),
- topic -> ConnectorRecords.requireWrite(caller, topic));
+                        topic -> ConnectorRecords.requireWrite(caller, topic));
     }
 
     private DeadLetterRequests requestsFor(Caller caller, String connector) {

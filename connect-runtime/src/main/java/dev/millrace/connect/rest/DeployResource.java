@@ -170,8 +170,10 @@ public final class DeployResource {
     @POST
     @Path("/connectors/{connector}/saved-offsets")
     @Needs(HttpRole.OPERATE)
-    public SavedOffsets saveOffsets(@PathParam("connector") String connector, @Nullable ConnectorOffsets body, @Context Caller caller) {
-        return new CallerOffsets(caller.role(), worker, deployments, connector).save(required(required(body).offsets()));
+    public SavedOffsets saveOffsets(
+            @PathParam("connector") String connector, @Nullable ConnectorOffsets body, @Context Caller caller) {
+        return new CallerOffsets(caller.role(), worker, deployments, connector)
+                .save(required(required(body).offsets()));
     }
 
     @DELETE

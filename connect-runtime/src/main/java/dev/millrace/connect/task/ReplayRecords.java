@@ -92,7 +92,11 @@ public final class ReplayRecords {
      * @param checkpoint see {@link #checkpointOf}
      */
     public static ProducerRecord<byte[], byte[]> delivery(
-            String replayTopic, String letterId, ConsumerRecord<byte[], byte[]> letter, String originalTopic, long checkpoint) {
+            String replayTopic,
+            String letterId,
+            ConsumerRecord<byte[], byte[]> letter,
+            String originalTopic,
+            long checkpoint) {
         Headers headers = ErrorHeaders.own(letter.headers());
         ErrorHeaders.add(headers, ErrorHeaders.TOPIC, originalTopic);
         for (String name : List.of(ErrorHeaders.PARTITION, ErrorHeaders.OFFSET)) {

@@ -81,7 +81,8 @@ public final class DeadLetterParts {
                                 UnknownTopicOrPartitionException.class,
                                 TopicAuthorizationException.class))
                 .isPresent();
-        return new SinkRecovery(search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null, check);
+        return new SinkRecovery(
+                search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null, check);
     }
 
     /** Returns the queue of a source whose producer is from {@link RecordClients#producer} with these settings. */
@@ -100,7 +101,8 @@ public final class DeadLetterParts {
         };
         return new SourceDeadLetters(
                 new SourceLetters(settings.topic(), hide),
-                new TopicLimitsCheck(admin, existing, producerSettings, clock), new LetterOrder(clock));
+                new TopicLimitsCheck(admin, existing, producerSettings, clock),
+                new LetterOrder(clock));
     }
 
     /** Creates the replay topic. Its records never expire: a letter that outlives its record would be replayed again. */

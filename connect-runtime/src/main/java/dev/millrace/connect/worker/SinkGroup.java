@@ -68,7 +68,8 @@ final class SinkGroup implements AutoCloseable {
         if (ofJob) {
             return Futures.get(new GroupLag(admin, id).inCommittedTopics(), "read the lag of group " + id, LAG_TIMEOUT);
         }
-        return Futures.get(new GroupLag(admin, id).in(OwnTopics.ofSink(config)), "read the lag of group " + id, LAG_TIMEOUT);
+        return Futures.get(
+                new GroupLag(admin, id).in(OwnTopics.ofSink(config)), "read the lag of group " + id, LAG_TIMEOUT);
     }
 
     /** Sets the offsets of a stopped sink; null removes one. */

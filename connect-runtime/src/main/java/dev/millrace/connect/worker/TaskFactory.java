@@ -298,7 +298,9 @@ final class TaskFactory implements TaskThread.Parts {
             thread.onAbandon(() -> producer.close(Duration.ZERO));
             reporters.add(parts.sinkQueue(producer, thread.counters()));
             recovery = parts.sinkRecovery(
-                    task, () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)), held(held, new ReplayWatch(plugins, clients, owner)));
+                    task,
+                    () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)),
+                    held(held, new ReplayWatch(plugins, clients, owner)));
         }
         ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
         SinkTaskSettings settings = new SinkTaskSettings(

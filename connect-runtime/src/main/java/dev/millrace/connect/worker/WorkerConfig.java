@@ -19,9 +19,9 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
@@ -269,7 +269,9 @@ public final class WorkerConfig {
     static WorkerConfig withoutReferences(Map<String, String> settings) {
         // Kafka's own lookup of config providers uses the class path only, so it gets none.
         return new WorkerConfig(
-                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false), Exposure.NONE, InternalTopics.USUAL_OF_REGISTRY);
+                new AbstractConfig(DEFINITION, settings, Map.of(CONFIG_PROVIDERS, ""), false),
+                Exposure.NONE,
+                InternalTopics.USUAL_OF_REGISTRY);
     }
 
     /** Returns these settings for a process that clients reach in this way. */

@@ -148,8 +148,8 @@ class BadRecordSearchTest {
         var errors = new ErrorHandler(ID, new ErrorPolicy(0, 0, true, false, false), List.of(queue), clock, counters);
         boolean buffers =
                 !Set.of(Kind.ATOMIC, Kind.STORES_OFFSETS, Kind.ONE_BY_ONE).contains(kind);
-        var recovery =
-                new SinkRecovery(SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS, buffers, 3, () -> new Sink(kind), null, ReplayCheck.NONE);
+        var recovery = new SinkRecovery(
+                SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS, buffers, 3, () -> new Sink(kind), null, ReplayCheck.NONE);
         task = new WorkerSinkTask(
                 new SinkTaskSettings(
                         ID, new Sink(kind), Map.of(), errors, counters, true, 10_000, recovery, TopicIdLookup.NONE, "earliest"),

@@ -98,7 +98,10 @@ final class TokenCheck implements CredentialCheck {
     /** Kafka's validator skips the check of a claim whose setting is missing or empty. */
     private static void require(MechanismSettings settings, String name, String accepted, String claim) {
         Object value = settings.get(name);
-        if (value == null || (value instanceof List<?> list ? list.isEmpty() : value.toString().isBlank())) {
+        if (value == null
+                || (value instanceof List<?> list
+                        ? list.isEmpty()
+                        : value.toString().isBlank())) {
             throw new ConfigException("The listener " + settings.listener + " would accept tokens with " + accepted
                     + ": set " + name + " to the claim " + claim + " of your tokens");
         }

@@ -59,5 +59,6 @@ public record DeadLetter(
      * @param errors the first errors, by letter
      * @param outdated letters whose key has a later record, and that are only marked
      */
-    public record Replay(long replayed, long duplicates, long remaining, long failed, Map<String, String> errors, long outdated) {}
+    public record Replay(
+            long replayed, long duplicates, long remaining, long failed, Map<String, String> errors, long outdated) {}
 }

@@ -9,7 +9,8 @@ enum Age {
     OUTDATED(null),
     KEY_UNKNOWN("its key has a later record: set " + DeadLetterSettings.REPLAY_KEY
             + " to record_key if that replaces it, or to none if both are kept"),
-    ORDER_UNKNOWN("a record of its key is as old as the letter: if that is no newer value, replay the letter by its id"),
+    ORDER_UNKNOWN(
+            "a record of its key is as old as the letter: if that is no newer value, replay the letter by its id"),
     RECORDS_GONE("the topic lacks some of the records since then: if its key has no newer value, replay the letter by"
             + " its id");
 

@@ -51,7 +51,8 @@ public final class DeadLetterRequests {
         for (DeadLetter.State state : DeadLetter.State.values()) {
             counts.put(state, 0L);
         }
-        counts.remove(DeadLetter.State.OUTDATED); // Clients that lack this state can read the counts until a letter has it.
+        counts.remove(
+                DeadLetter.State.OUTDATED); // Clients that lack this state can read the counts until a letter has it.
         Deque<DeadLetter> last = new ArrayDeque<>();
         try (ConnectorQueue queue = new ConnectorQueue(worker, connector)) {
             long unread = queue.read((partition, end) -> tail == null ? 0 : end - tail, letter -> {

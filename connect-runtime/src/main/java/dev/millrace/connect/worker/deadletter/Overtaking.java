@@ -55,7 +55,10 @@ final class Overtaking {
             tail.add(positions);
             Map<UUID, ConsumerRecord<byte[], byte[]>> overtaken = new HashMap<>();
             do {
-                overtaken.forEach((key, record) -> onSent(key, producer.send(copy(record)), requireNonNull(sent.get(key)).letterMs()));
+                overtaken.forEach((key, record) -> onSent(
+                        key,
+                        producer.send(copy(record)),
+                        requireNonNull(sent.get(key)).letterMs()));
                 overtaken.clear();
                 producer.flush();
                 tail.read(record -> note(record, overtaken));

@@ -74,8 +74,7 @@ final class ReplayRun {
                 parts.ensureReplayTopic();
                 try (ReplayTarget target = queue.owner().type() == ConnectorType.SINK
                         ? new SinkReplay(worker, queue)
-                        : new SourceReplay(
-                                worker, queue, parts.sourceQueue(producer, settings, topics()), clock)) {
+                        : new SourceReplay(worker, queue, parts.sourceQueue(producer, settings, topics()), clock)) {
                     transact(producer, target);
                 }
             } catch (RequestRefusedException e) {

@@ -98,11 +98,7 @@ final class SourceReplay implements ReplayTarget {
             long timeMs,
             boolean winsTie) {}
 
-    SourceReplay(
-            ConnectWorker worker,
-            ConnectorQueue connector,
-            SourceDeadLetters queue,
-            TaskClock clock) {
+    SourceReplay(ConnectWorker worker, ConnectorQueue connector, SourceDeadLetters queue, TaskClock clock) {
         Map<String, String> config = connector.owner().config();
         ConfiguredPlugins plugins = worker.worker().plugins();
         this.replayTopic = connector.replayTopic();
@@ -171,7 +167,8 @@ final class SourceReplay implements ReplayTarget {
     /** Reads the key, since its bytes change with the id of its schema. */
     private UUID keyOf(String topic, Headers headers, byte[] key) {
         try (ContextClassLoader ignored = ContextClassLoader.use(loader)) {
-            return RecordIdentity.digest(topic, converters.key(topic, headers, key).value());
+            return RecordIdentity.digest(
+                    topic, converters.key(topic, headers, key).value());
         } catch (RuntimeException e) {
             if (Outages.isTemporary(e)) {
                 throw new ConnectException(RecordStages.reason(e), e);

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /**
  * The dead letter settings of a connector.
@@ -106,7 +106,9 @@ public record DeadLetterSettings(
                 kafkas.getBoolean(ConnectorDefinition.DLQ_CONTEXT),
                 PutMode.valueOf(put.getString(PUT_MODE).toUpperCase(Locale.ROOT)),
                 put.getInt(CONSECUTIVE_MAX),
- ReplayKey.valueOf(new AbstractConfig(REPLAY, own, false).getString(REPLAY_KEY).toUpperCase(Locale.ROOT)));
+                ReplayKey.valueOf(new AbstractConfig(REPLAY, own, false)
+                        .getString(REPLAY_KEY)
+                        .toUpperCase(Locale.ROOT)));
     }
 
     /** Returns the topics for which a source returns malformed input as ordinary records, as the CSV and social sources do. */
