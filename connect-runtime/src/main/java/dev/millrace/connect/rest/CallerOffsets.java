@@ -77,7 +77,7 @@ public record CallerOffsets(HttpRole role, ConnectWorker worker, Deployments dep
     }
 
     /** A partition names a table, file or address, which may have a password. */
-    private @Nullable Map<String, @Nullable Object> shown(@Nullable Map<String, @Nullable Object> partition) {
+    private Map<String, @Nullable Object> shown(Map<String, @Nullable Object> partition) {
         if (partition == null || partition.containsKey(ConnectorOffsets.TOPIC)) {
             return partition;
         }
