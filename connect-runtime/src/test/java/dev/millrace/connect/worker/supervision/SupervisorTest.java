@@ -30,6 +30,11 @@ class SupervisorTest {
                     () -> {}) {
                 @Override
                 void runPlugin() {}
+
+                @Override
+                boolean isResting() {
+                    return false;
+                }
             };
 
     private Supervisor supervisor(int restarts, double jitter) {
