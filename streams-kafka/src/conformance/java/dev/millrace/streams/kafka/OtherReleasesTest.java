@@ -31,20 +31,20 @@ class OtherReleasesTest {
     private static final String ACCEPTED = "accepted";
 
     @ParameterizedTest
-    @CsvSource({"3.9.1, 3.9.1", "4.1.1, 4.1.1", "4.2.1, 4.2.1", "4.3.1, 4.2.1", "4.3.1, 4.4.0", "4.4.0, 4.3.1"})
+    @CsvSource({"3.9.1, 3.9.1", "4.1.1, 4.1.1", "4.2.1, 4.2.1", "4.3.2, 4.2.1", "4.3.2, 4.4.0", "4.4.0, 4.3.2"})
     void are_refused_with_their_versions_and_the_remedy(String streams, String clients) throws Exception {
         assertThat(outcomes(new OtherKafkaLoader(jars(streams, clients)))).containsOnly(refusal(streams, clients));
     }
 
     @ParameterizedTest
-    @CsvSource({"4.2.1, 4.2.1, older than 4.3, older than 4.3", "4.3.1, 4.4.0, 4.3.x, 4.4.x"})
+    @CsvSource({"4.2.1, 4.2.1, older than 4.3, older than 4.3", "4.3.2, 4.4.0, 4.3.x, 4.4.x"})
     void are_refused_without_their_version_files(String streams, String clients, String shown, String clientsShown)
             throws Exception {
         assertThat(outcomes(withoutVersionFiles(jars(streams, clients)))).containsOnly(refusal(shown, clientsShown));
     }
 
     @ParameterizedTest
-    @CsvSource({"4.3.1", "4.4.0"})
+    @CsvSource({"4.3.2", "4.4.0"})
     void a_supported_release_is_accepted_without_its_version_files(String version) throws Exception {
         assertThat(outcomes(withoutVersionFiles(jars(version, version)))).containsOnly(ACCEPTED);
     }
