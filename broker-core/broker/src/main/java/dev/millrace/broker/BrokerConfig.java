@@ -510,7 +510,7 @@ public final class BrokerConfig {
                 threads,
                 (int) Math.min(requestBytesMax, queuedBytesMax),
                 queuedBytesMax,
-                (int) Math.min(requestBytesMax, heapBytes / STRUCTURES_PART_OF_HEAP),
+                (int) Math.min(Integer.MAX_VALUE, heapBytes / STRUCTURES_PART_OF_HEAP),
                 settings.longOf("connections.max.idle.ms"),
                 settings.intOf("socket.send.buffer.bytes"),
                 settings.intOf("socket.receive.buffer.bytes"),

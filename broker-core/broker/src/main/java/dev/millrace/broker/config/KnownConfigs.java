@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists every setting of Apache Kafka 4.3.1 by name, in alphabetical order, whether Millrace uses it or not. Names,
+ * Lists every setting of Apache Kafka 4.3.2 by name, in alphabetical order, whether Millrace uses it or not. Names,
  * types, defaults and bounds come from Kafka's own definitions. Immutable; any thread.
  */
 public final class KnownConfigs {

@@ -11,13 +11,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +76,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Allows another thread to write the next response; null while only the loop may write. Read by any thread. */
     private volatile @Nullable SocketLease lease;
 
+    /** Whether a large request waits for memory, or is being decoded or handled. No other request is taken then. */
+    private boolean offLoop;
+
+    /** The size of that request until it is decoded. */
+    private int undecodedBytes;
+
     private boolean inRead;
     private boolean readPaused;
 
@@ -99,7 +108,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.stalledRequest = new StalledRequestTimeout(this, memory);
         this.requestBytesMax = config.requestBytesMax();
         this.structuredBytesMax = config.structuredBytesMax();
-        this.backpressure = new ConnectionBackpressure(all.requestMemory(), all.unsentResponses());
+        this.backpressure = new ConnectionBackpressure(all.requestMemory(), all.unsentResponses(), this::evict);
     }
 
     ApiRequest.Peer peer() {
@@ -206,12 +215,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isFull() {
-        return draining || throttle.isMuted() || backpressure.isFull() || (login != null && login.isBusy());
+        return draining || offLoop || throttle.isMuted() || backpressure.isFull() || (login != null && login.isBusy());
     }
 
     private void updateMemory() {
         memory.set(frames.bytesHeld()
                 + backpressure.requestBytes()
+                + undecodedBytes
                 + (deferred == null ? 0 : deferred.readableBytes())
                 + (login == null ? 0 : login.bytesHeld()));
     }
@@ -264,6 +274,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Any thread. */
+    private void evict() {
+        onLoop(() -> closeFor("it does not read its responses while others need the memory"), () -> {});
+    }
+
     void closeIdle() {
         if (!closed) {
             LOG.debug("Connection closed after connections.max.idle.ms: connection={}", peer.connectionId());
@@ -302,30 +317,136 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void handle(ByteBuf frame) {
-        RequestCodec.Decoded request;
+        long cost;
         try {
-            codec.requireDecodable(frame.nioBuffer(), structuredBytesMax);
-            // An array length in the request can exceed the available memory.
-            request = AllocationFailedException.allocate(() -> codec.decode(frame.nioBuffer()));
+            cost = RequestCodec.cost(frame.nioBuffer(), structuredBytesMax);
         } catch (RuntimeException | Error e) {
             frame.release();
             throw e;
         }
+        LargeRequests.Reservation reservation = null;
+        if (cost > LargeRequests.UNCOUNTED_BYTES_MAX) {
+            LargeRequests large = all.largeRequests(ApiKeys.forId(frame.getShort(frame.readerIndex())));
+            reservation = cost > LargeRequests.ON_LOOP_BYTES_MAX ? null : large.tryShare(cost);
+            if (reservation == null) {
+                handleOffLoop(frame, cost, large);
+                return;
+            }
+        }
+        RequestCodec.Decoded request;
+        try {
+            request = decode(frame.nioBuffer());
+        } catch (RuntimeException | Error e) {
+            drop(frame, reservation);
+            throw e;
+        }
+        InFlightRequest inFlight = begin(request, frame, reservation);
+        dispatch(new ApiRequest<>(request.header(), request.body(), peer), inFlight);
+    }
+
+    private RequestCodec.Decoded decode(ByteBuffer bytes) {
+        return AllocationFailedException.allocate(() -> codec.decode(bytes));
+    }
+
+    private static void drop(ByteBuf frame, LargeRequests.@Nullable Reservation reservation) {
+        frame.release();
+        if (reservation != null) {
+            reservation.release();
+        }
+    }
+
+    private InFlightRequest begin(
+            RequestCodec.Decoded request, ByteBuf frame, LargeRequests.@Nullable Reservation reservation) {
         InFlightRequest inFlight = new InFlightRequest(
-                this, request, frame, requests.of(request.header().apiKey()));
+                this, request, frame, reservation, requests.of(request.header().apiKey()));
         responses.add(inFlight);
         backpressure.onRequest(inFlight.bytesHeld());
         memory.onRequestComplete(inFlight);
         if (request.body() instanceof ApiVersionsRequest apiVersions) {
             onSoftware(ApiRequest.Software.of(apiVersions));
+        } else if (reservation != null && request.body() instanceof FetchRequest fetch) {
+            fetch.data().setMaxWaitMs(Math.min(fetch.maxWait(), reservation.waitMsMax()));
         }
+        return inFlight;
+    }
+
+    /** The loop, or the thread of large requests. */
+    private void dispatch(ApiRequest<?> request, InFlightRequest inFlight) {
         if (quotas.isEmpty()) {
-            table.dispatch(new ApiRequest<>(request.header(), request.body(), peer), inFlight);
+            table.dispatch(request, inFlight);
             return;
         }
         inFlight.onHandling(System.nanoTime());
-        table.dispatch(new ApiRequest<>(request.header(), request.body(), peer), inFlight);
+        table.dispatch(request, inFlight);
         inFlight.onHandled(System.nanoTime());
+    }
+
+    /** Waits for memory, then decodes and handles the request on the thread of large requests. */
+    private void handleOffLoop(ByteBuf frame, long cost, LargeRequests large) {
+        offLoop = true;
+        undecodedBytes = frame.readableBytes();
+        memory.onRequestComplete(frame);
+        ByteBuffer bytes = frame.nioBuffer();
+        large.reserve(
+                        cost,
+                        reservation -> offLoop(() -> {
+                            Runnable next = decodeOffLoop(frame, bytes, reservation);
+                            onLoop(next, () -> drop(frame, reservation));
+                        }));
+    }
+
+    /** Returns the next step for the loop. */
+    private Runnable decodeOffLoop(ByteBuf frame, ByteBuffer bytes, LargeRequests.Reservation reservation) {
+        if (!context.channel().isOpen()) {
+            return () -> dropUndecoded(frame, reservation);
+        }
+        try {
+            RequestCodec.Decoded request = decode(bytes);
+            return () -> onDecoded(request, frame, reservation);
+        } catch (ApiException | AllocationFailedException e) {
+            return () -> {
+                closeFor(String.valueOf(e.getMessage()));
+                dropUndecoded(frame, reservation);
+            };
+        }
+    }
+
+    private void dropUndecoded(ByteBuf frame, LargeRequests.Reservation reservation) {
+        undecodedBytes = 0;
+        updateMemory();
+        drop(frame, reservation);
+    }
+
+    private void onDecoded(RequestCodec.Decoded request, ByteBuf frame, LargeRequests.Reservation reservation) {
+        if (closed) {
+            dropUndecoded(frame, reservation);
+            return;
+        }
+        undecodedBytes = 0;
+        InFlightRequest inFlight = begin(request, frame, reservation);
+        memory.onDecoded(frame, inFlight);
+        updateMemory();
+        ApiRequest<?> handled = new ApiRequest<>(request.header(), request.body(), peer);
+        offLoop(() -> {
+            dispatch(handled, inFlight);
+            onLoop(this::onHandledOffLoop, () -> {});
+        });
+    }
+
+    private void onHandledOffLoop() {
+        offLoop = false;
+        if (closed) {
+            // The handler may have registered the connection after its end was reported.
+            table.onDisconnected(peer);
+        } else {
+            resumeReading();
+            responses.flushSoon();
+        }
+    }
+
+    /** Any thread. */
+    private void offLoop(Runnable task) {
+        all.largeRequestThread().execute(() -> run(task));
     }
 
     /** Allows the thread that completes a pending fetch to send its response, if the loop has nothing else to write. */
@@ -333,7 +454,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         InFlightRequest fetch = responses.onlyPendingFetch();
         if (lease == null
                 && fetch != null
-                && fetch.bytesHeld() == 0
+                && !fetch.isLarge()
                 && isAllSent()
                 && context.channel() instanceof ClientChannel socket
                 && context.pipeline().firstContext() == context) {

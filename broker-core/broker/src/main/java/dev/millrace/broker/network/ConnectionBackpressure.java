@@ -22,12 +22,15 @@ final class ConnectionBackpressure {
     private static final int CONNECTIONS_PER_MEMORY = 8;
 
     private final UnsentResponseMemory unsentResponses;
+    private final Runnable evict;
     private final long bytesMax;
     private int requests;
     private long requestBytes;
     private long responseBytes;
 
-    ConnectionBackpressure(RequestMemory requestMemory, UnsentResponseMemory unsentResponses) {
+    /** @param evict closes the connection; any thread */
+    ConnectionBackpressure(RequestMemory requestMemory, UnsentResponseMemory unsentResponses, Runnable evict) {
+        this.evict = evict;
         this.unsentResponses = unsentResponses;
         this.bytesMax = Math.min(BYTES_MAX, requestMemory.bytesMax() / CONNECTIONS_PER_MEMORY);
     }
@@ -81,5 +84,8 @@ final class ConnectionBackpressure {
     private void changeUnsent(long bytes) {
         responseBytes += bytes;
         unsentResponses.change(bytes);
+        if (Math.max(responseBytes, responseBytes - bytes) > UnsentResponseMemory.SMALL_BYTES_MAX) {
+            unsentResponses.onHeld(evict, responseBytes);
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -143,6 +144,11 @@ final class ConnectionLogin {
     }
 
     private RequestCodec.Decoded decode(ByteBuf frame) {
+        // The messages of a login have no lists, and their size has its own limit.
+        if (RequestCodec.cost(frame.nioBuffer(), Math.max(REFUSED_BYTES_MAX, frame.readableBytes()))
+                > LargeRequests.UNCOUNTED_BYTES_MAX) {
+            throw new InvalidRequestException("too many entries before the login");
+        }
         return AllocationFailedException.allocate(() -> codec.decode(frame.nioBuffer()));
     }
 

@@ -65,6 +65,13 @@ final class ConnectionMemory {
         }
     }
 
+    /** The decoded request takes the place of its frame. */
+    void onDecoded(Object frame, Object request) {
+        if (overdraftRequest == frame) {
+            overdraftRequest = request;
+        }
+    }
+
     void onReleased(Object request) {
         if (overdraftRequest == request) {
             overdraftRequest = null;

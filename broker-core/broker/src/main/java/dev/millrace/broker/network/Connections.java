@@ -5,13 +5,16 @@ import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.thread.FatalErrorHandler;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +25,13 @@ final class Connections {
 
     private static final int LINES_PER_SECOND_MAX = 10;
 
+    /** Other requests hold their memory while they wait for these, so a common budget would deadlock. */
+    private static final Set<ApiKeys> AWAITED =
+            EnumSet.of(ApiKeys.ENVELOPE, ApiKeys.FETCH, ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.WRITE_TXN_MARKERS);
+
     private final RequestMemory requestMemory;
+    private final LargeRequests largeRequests;
+    private final LargeRequests awaitedLargeRequests;
     private final FatalErrorHandler fatal;
     private final UnsentResponseMemory unsentResponses;
     private final LogRateLimit logLimit = new LogRateLimit(LINES_PER_SECOND_MAX, nowMs());
@@ -39,10 +48,13 @@ final class Connections {
 
     private boolean draining;
 
-    Connections(RequestMemory requestMemory, ConnectionLimits limits, ClientQuotas quotas, FatalErrorHandler fatal) {
+    Connections(RequestMemory requestMemory, LargeRequests largeRequests, ConnectionLimits limits, ClientQuotas quotas, FatalErrorHandler fatal) {
         this.requestMemory = requestMemory;
         this.fatal = fatal;
-        this.unsentResponses = new UnsentResponseMemory(requestMemory.bytesMax());
+        this.largeRequests = largeRequests;
+        this.awaitedLargeRequests = new LargeRequests(largeRequests.requestBytesMax(), largeRequests.thread());
+        this.unsentResponses = new UnsentResponseMemory(
+                requestMemory.bytesMax(), Math.max(requestMemory.bytesMax(), largeRequests.requestBytesMax()));
         this.limiter = new ConnectionLimiter(limits, quotas, nowMs());
     }
 
@@ -59,6 +71,15 @@ final class Connections {
     /** Returns the memory for requests, shared by all connections. */
     RequestMemory requestMemory() {
         return requestMemory;
+    }
+
+    /** Returns the memory for large requests of an API key. */
+    LargeRequests largeRequests(ApiKeys key) {
+        return AWAITED.contains(key) ? awaitedLargeRequests : largeRequests;
+    }
+
+    Executor largeRequestThread() {
+        return largeRequests.thread();
     }
 
     /** Returns the handler for an Error on a connection's loop. */

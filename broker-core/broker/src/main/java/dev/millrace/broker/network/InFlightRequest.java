@@ -24,14 +24,9 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
 
     private static final Logger LOG = LoggerFactory.getLogger(InFlightRequest.class);
 
-    /** Estimated heap bytes per byte of a decoded request; requests with very short fields need up to twice as much. */
-    private static final long HEAP_BYTES_PER_BYTE = 16;
-
-    /** Decoded requests up to this size do not count. Nearly all requests without records are smaller. */
-    private static final int UNCOUNTED_BYTES_MAX = 16 << 10;
-
     private final Connection connection;
     private final RequestCounter counter;
+    private final LargeRequests.@Nullable Reservation reservation;
     private final long decodedNanos = System.nanoTime();
 
     /** Null after the answer, so that a slow client does not keep the request in memory. */
@@ -48,8 +43,17 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
     private long handledNanos;
     private boolean done;
 
-    /** @param frame the request's bytes; this object releases them */
-    InFlightRequest(Connection connection, RequestCodec.Decoded request, ByteBuf frame, RequestCounter counter) {
+    /**
+     * @param frame the request's bytes; this object releases them
+     * @param reservation null for a small request; this object releases it
+     */
+    InFlightRequest(
+            Connection connection,
+            RequestCodec.Decoded request,
+            ByteBuf frame,
+            LargeRequests.@Nullable Reservation reservation,
+            RequestCounter counter) {
+        this.reservation = reservation;
         this.counter = counter;
         this.connection = connection;
         this.request = request;
@@ -57,9 +61,6 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
             this.frame = frame;
             this.bytesHeld = frame.readableBytes();
         } else {
-            if (frame.readableBytes() > UNCOUNTED_BYTES_MAX) {
-                this.bytesHeld = (int) Math.min(Integer.MAX_VALUE, HEAP_BYTES_PER_BYTE * frame.readableBytes());
-            }
             frame.release();
         }
     }
@@ -72,6 +73,16 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
     /** Returns the memory held: the request's until the answer, then the response's. */
     int bytesHeld() {
         return bytesHeld;
+    }
+
+    boolean isLarge() {
+        return reservation != null;
+    }
+
+    void releaseReservation() {
+        if (reservation != null) {
+            reservation.release();
+        }
     }
 
     void onHandling(long nanos) {
@@ -139,8 +150,9 @@ final class InFlightRequest implements ResponseCallback<ApiMessage> {
                 new IllegalStateException("here"));
     }
 
-    /** Releases the request's bytes. */
+    /** Releases the request's memory. */
     void releaseRequest() {
+        releaseReservation();
         if (frame != null) {
             frame.release();
             frame = null;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.Endpoint;
  * @param threads num.network.threads
  * @param requestBytesMax socket.request.max.bytes
  * @param queuedBytesMax queued.max.request.bytes: limit for all unanswered requests together
- * @param structuredBytesMax maximum size of a request without record batches; decoding it takes many times its size
+ * @param structuredBytesMax maximum size of a request without its record batches; also bounds its cost once decoded
  * @param idleMsMax connections.max.idle.ms; no limit if not positive
  * @param sendBufferBytes socket.send.buffer.bytes; -1 for the kernel's auto-tuning
  * @param receiveBufferBytes socket.receive.buffer.bytes; -1 for the kernel's auto-tuning

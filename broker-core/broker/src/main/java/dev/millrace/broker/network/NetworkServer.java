@@ -5,6 +5,7 @@ import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandlers;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.thread.FatalErrorHandler;
+import dev.millrace.broker.wire.RequestCodec;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -25,6 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -59,6 +63,15 @@ public final class NetworkServer implements AutoCloseable {
     private final List<Channel> bound = new ArrayList<>();
     private final AtomicLong accepted = new AtomicLong();
 
+    /** Has a thread only while large requests arrive. Needs no shutdown, and so never rejects a task. */
+    private final Executor largeRequestThread = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("millrace-large-requests", true));
+
     private volatile boolean closing;
     private volatile Supplier<ClusterImage> image = () -> ClusterImage.empty("");
 
@@ -73,8 +86,12 @@ public final class NetworkServer implements AutoCloseable {
         this.loops = new MultiThreadIoEventLoopGroup(config.threads(), new LoopThreads(), NioIoHandler.newFactory());
         this.allocator =
                 new PooledByteBufAllocator(true, 0, config.threads(), PAGE_BYTES, ARENA_MAX_ORDER, 256, 64, false);
-        this.connections =
-                new Connections(new RequestMemory(config.queuedBytesMax()), config.connections(), quotas, fatal);
+        this.connections = new Connections(
+                new RequestMemory(config.queuedBytesMax()),
+                new LargeRequests(RequestCodec.heapBytesMax(config.structuredBytesMax()), largeRequestThread),
+                config.connections(),
+                quotas,
+                fatal);
     }
 
     /**

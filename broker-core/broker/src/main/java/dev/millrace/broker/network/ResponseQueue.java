@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -126,9 +127,14 @@ final class ResponseQueue {
         context.flush();
     }
 
-    /** Releases all unsent responses. */
+    /** Releases all unsent responses of a closed connection. */
     void release() {
         for (InFlightRequest inFlight : requests) {
+            if (inFlight.isLarge() && !inFlight.isDone()) {
+                // The request stays in the heap until it is answered, but it must not keep its turn for ever.
+                connection.schedule(
+                        inFlight::releaseReservation, LargeRequests.SHARED_WAIT_MS_MAX, TimeUnit.MILLISECONDS);
+            }
             ResponseFrame unsent = inFlight.takeResponse();
             if (unsent != null) {
                 unsent.release();

@@ -51,6 +51,7 @@ record PartitionConfig(
                 (int) values.number(TopicConfig.INDEX_INTERVAL_BYTES_CONFIG),
                 (int) values.number(TopicConfig.SEGMENT_INDEX_BYTES_CONFIG),
                 (int) values.number(TopicConfig.MAX_MESSAGE_BYTES_CONFIG),
+                (int) values.number(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES_CONFIG),
                 values.number(TopicConfig.RETENTION_MS_CONFIG),
                 values.number(TopicConfig.RETENTION_BYTES_CONFIG),
                 cleanupPolicy.contains(TopicConfig.CLEANUP_POLICY_DELETE),

@@ -18,10 +18,12 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCounted;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
@@ -83,8 +85,9 @@ class ConnectionTest {
     private final List<AbstractRequest> bodies = new ArrayList<>();
     private final List<Throwable> fatal = new ArrayList<>();
     private final RequestMemory memory = new RequestMemory(MEMORY_BYTES_MAX);
+    private final Queue<Runnable> offLoop = new ArrayDeque<>();
     private final Connections connections =
-            new Connections(memory, LIMITS, new ClientQuotas(11, 1), (owner, error) -> fatal.add(error));
+            new Connections(memory, new LargeRequests(16 << 20, offLoop::add), LIMITS, new ClientQuotas(11, 1), (owner, error) -> fatal.add(error));
     private final ClientQuotas quotas = new ClientQuotas(11, 1);
     private final EmbeddedChannel channel = open();
     private final List<ByteBuf> sent = new ArrayList<>();
@@ -805,6 +808,65 @@ class ConnectionTest {
         private void drain() {
             channel.pipeline().get(Connection.class).drain();
             channel.runPendingTasks();
+        }
+    }
+
+    @Nested
+    class LargeRequest {
+
+        private static FetchRequest largeFetch() {
+            var topic = new FetchRequestData.FetchTopic().setTopic("t");
+            for (int i = 0; i < 20_000; i++) {
+                topic.partitions().add(new FetchRequestData.FetchPartition().setPartition(i));
+            }
+            return new FetchRequest(
+                    new FetchRequestData().setMaxWaitMs(Integer.MAX_VALUE).setTopics(List.of(topic)), (short) 12);
+        }
+
+        private void runOffLoop() {
+            while (!offLoop.isEmpty()) {
+                offLoop.remove().run();
+            }
+        }
+
+        @Test
+        void is_handled_off_the_loop_before_the_next_request_and_waits_only_briefly() {
+            receive(Unpooled.wrappedBuffer(frame(largeFetch(), 1), frame(leave(), 2)));
+            assertThat(waiting).isEmpty();
+
+            runOffLoop();
+
+            assertThat(waiting.keySet()).containsExactly(1, 2);
+            assertThat(((FetchRequest) bodies.get(0)).maxWait()).isEqualTo(500);
+        }
+
+        @Test
+        void is_not_decoded_before_the_one_of_another_connection_is_answered() {
+            EmbeddedChannel other = open();
+            receive(frame(largeFetch(), 1));
+            other.writeInbound(frame(largeFetch(), 2));
+            runOffLoop();
+            assertThat(waiting.keySet()).containsExactly(1);
+
+            answer(1, new FetchResponseData());
+            runOffLoop();
+
+            assertThat(waiting.keySet()).containsExactly(2);
+            other.finishAndReleaseAll();
+        }
+
+        @Test
+        void passes_its_turn_on_when_its_connection_closes_first() {
+            EmbeddedChannel other = open();
+            ByteBuf bytes = frame(largeFetch(), 1);
+            other.writeInbound(bytes);
+            receive(frame(largeFetch(), 2));
+
+            other.finishAndReleaseAll();
+            runOffLoop();
+
+            assertThat(waiting.keySet()).containsExactly(2);
+            assertThat(bytes.refCnt()).isZero();
         }
     }
 }

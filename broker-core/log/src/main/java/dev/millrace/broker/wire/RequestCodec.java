@@ -4,14 +4,19 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes request frames. Stateless. Any thread. */
 public final class RequestCodec {
+
+    private static final long HEAP_BYTES_PER_BYTE = 16;
 
     private final SupportedVersions served;
 
@@ -29,18 +34,71 @@ public final class RequestCodec {
     }
 
     /**
-     * Rejects a request that would need too much memory once decoded. Decoded objects take many times the size of the
-     * frame; record batches do not, because they stay in the frame.
+     * Returns the estimated heap that a request takes until it is answered, without decoding it. Call it before
+     * {@link #decode} for every frame from a socket. Record batches do not count, because they stay in the frame.
      *
-     * @throws InvalidRequestException with the API key and the limit
+     * @param structuredBytesMax the limit for the frame without its record batches
+     * @throws InvalidRequestException if the request is malformed or exceeds a limit
      */
-    public void requireDecodable(ByteBuffer frame, int structuredBytesMax) {
-        int size = frame.remaining();
-        if (size > structuredBytesMax && frame.getShort(frame.position()) != ApiKeys.PRODUCE.id) {
-            short key = frame.getShort(frame.position());
-            throw new InvalidRequestException("a request with API key " + key + " has " + size
-                    + " bytes, but only Produce requests may exceed " + structuredBytesMax);
+    public static long cost(ByteBuffer frame, int structuredBytesMax) {
+        ByteBuffer in = frame.slice();
+        ApiKeys key = keyOf(in);
+        if (key == null) {
+            throw new InvalidRequestException("a request has no known API key");
         }
+        DecodingCost cost = new DecodingCost(heapBytesMax(structuredBytesMax), KeyUse.of(key));
+        long forwardedBytes;
+        try {
+            if (!add(key, in, cost)) {
+                throw new InvalidRequestException("its bytes are no such request");
+            }
+            forwardedBytes = key == ApiKeys.ENVELOPE ? forwardedCost(frame.slice(), structuredBytesMax) : 0;
+        } catch (InvalidRequestException e) {
+            throw new InvalidRequestException(key + " cannot be decoded: " + e.getMessage(), e);
+        }
+        int structuredBytes = frame.remaining() - cost.recordBytes();
+        if (structuredBytes > structuredBytesMax) {
+            throw new InvalidRequestException(key + " has " + structuredBytes + " bytes besides records, but the limit is "
+                    + structuredBytesMax + ": send smaller requests, or raise the heap");
+        }
+        return cost.heapBytes() + forwardedBytes;
+    }
+
+    /** Returns the highest cost of a request. */
+    public static long heapBytesMax(int structuredBytesMax) {
+        return HEAP_BYTES_PER_BYTE * structuredBytesMax;
+    }
+
+    private static @Nullable ApiKeys keyOf(ByteBuffer in) {
+        if (in.remaining() < 2 * Short.BYTES || !ApiKeys.hasId(in.getShort(0))) {
+            return null;
+        }
+        ApiKeys key = ApiKeys.forId(in.getShort(0));
+        return key.hasValidVersion() ? key : null;
+    }
+
+    /** The body of an unknown version is left out, because it is never decoded. */
+    private static boolean add(ApiKeys key, ByteBuffer in, DecodingCost cost) {
+        short version = in.getShort(Short.BYTES);
+        return cost.add(RequestHeaderData.SCHEMAS[key.requestHeaderVersion(version)], in)
+                && (!key.isVersionSupported(version) || cost.add(key.messageType.requestSchemas()[version], in));
+    }
+
+    /** A malformed inner request counts up to its fault. The envelope's handler answers it with an error. */
+    private static long forwardedCost(ByteBuffer envelope, int structuredBytesMax) {
+        if (!ApiKeys.ENVELOPE.isVersionSupported(envelope.getShort(Short.BYTES))) {
+            return 0;
+        }
+        RequestHeader.parse(envelope);
+        int size = WireType.of(Type.COMPACT_BYTES).readSize(envelope);
+        ByteBuffer inner = envelope.slice(envelope.position(), size);
+        ApiKeys key = keyOf(inner);
+        if (key == null) {
+            return 0;
+        }
+        DecodingCost cost = new DecodingCost(heapBytesMax(structuredBytesMax), KeyUse.of(key));
+        add(key, inner, cost);
+        return cost.heapBytes();
     }
 
     /**

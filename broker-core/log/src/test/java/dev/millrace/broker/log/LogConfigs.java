@@ -22,6 +22,7 @@ final class LogConfigs {
     long timestampAfterMaxMs = Long.MAX_VALUE;
     long producerIdExpirationMs = 86_400_000L;
     CompactionConfig compaction = CompactionConfig.DEFAULT;
+    int decompressedRecordBytesMax = LogConfig.DEFAULT.decompressedRecordBytesMax();
     TargetCompression compression = TargetCompression.PRODUCER;
 
     private LogConfigs() {}
@@ -35,6 +36,7 @@ final class LogConfigs {
                 config.indexIntervalBytes,
                 config.maxIndexBytes,
                 config.maxMessageBytes,
+                config.decompressedRecordBytesMax,
                 config.retentionMs,
                 config.retentionBytes,
                 config.delete,

@@ -14,14 +14,17 @@ import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ConfigSources;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.request.rule.ConfigRights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -61,6 +64,9 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
 
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.(.*)");
 
+    /** The limit for the configs and synonyms of a response: those of some 28,000 topics with the default heap. */
+    private static final long ENTRIES_MAX = Runtime.getRuntime().maxMemory() / 512;
+
     private final BrokerContext context;
 
     DescribeConfigsHandler(BrokerContext context) {
@@ -82,6 +88,8 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         // As in Kafka, one resource of a type without configs fails the whole request.
         wanted.resources().forEach(resource -> checkType(ConfigResource.Type.forId(resource.resourceType())));
+        Repeats.requireFew(wanted.resources().stream().map(DescribeConfigsHandler::identity), "resources");
+        long room = ENTRIES_MAX;
         for (DescribeConfigsResource resource : wanted.resources()) {
             DescribeConfigsResult result = new DescribeConfigsResult()
                     .setResourceType(resource.resourceType())
@@ -90,9 +98,15 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
                 ConfigRights.check(
                                 rights, AclOperation.DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())
                         .maybeThrow();
+                if (room <= 0) {
+                    throw new InvalidRequestException("The response is full: describe fewer resources at a time.");
+                }
+                Set<String> names = new HashSet<>(Objects.requireNonNullElse(resource.configurationKeys(), List.of()));
                 for (Described described : describe(resource, image)) {
-                    if (isWanted(described.key(), resource.configurationKeys())) {
-                        result.configs().add(described.toResult(wanted));
+                    if (names.isEmpty() || names.contains(described.key().name())) {
+                        DescribeConfigsResourceResult config = described.toResult(wanted);
+                        result.configs().add(config);
+                        room -= 1 + config.synonyms().size() + (wanted.includeDocumentation() ? 1 : 0);
                     }
                 }
             } catch (ApiException e) {
@@ -103,8 +117,11 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
         callback.answer(response);
     }
 
-    private static boolean isWanted(ConfigKey key, @Nullable Collection<String> names) {
-        return names == null || names.isEmpty() || names.contains(key.name());
+    /** A broker's number has many spellings, and only this broker's is valid. */
+    private static String identity(DescribeConfigsResource resource) {
+        ConfigResource.Type type = ConfigResource.Type.forId(resource.resourceType());
+        boolean ofBroker = type == ConfigResource.Type.BROKER || type == ConfigResource.Type.BROKER_LOGGER;
+        return type + (ofBroker ? "" : " " + resource.resourceName());
     }
 
     private List<Described> describe(DescribeConfigsResource resource, ClusterImage image) {

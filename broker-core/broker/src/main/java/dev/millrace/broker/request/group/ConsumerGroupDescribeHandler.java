@@ -3,6 +3,7 @@ package dev.millrace.broker.request.group;
 import dev.millrace.broker.coordinator.group.consumer.DescribeConsumerGroups;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -41,6 +42,7 @@ final class ConsumerGroupDescribeHandler
             Rights rights,
             ResponseCallback<ConsumerGroupDescribeResponseData> callback) {
         groups.requireConsumerProtocol();
+        Repeats.requireFew(request.body().data().groupIds().stream(), "groups");
         boolean withOperations = request.body().data().includeAuthorizedOperations();
         RequestedGroups requested = RequestedGroups.of(request.body().data().groupIds(), AclOperation.DESCRIBE, rights);
         Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());

@@ -3,6 +3,7 @@ package dev.millrace.broker.request.group;
 import dev.millrace.broker.coordinator.group.classic.DescribeGroups;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -36,6 +37,7 @@ final class DescribeGroupsHandler implements CheckingHandler<DescribeGroupsReque
             ApiRequest<DescribeGroupsRequest> request,
             Rights rights,
             ResponseCallback<DescribeGroupsResponseData> callback) {
+        Repeats.requireFew(request.body().data().groups().stream(), "groups");
         boolean withOperations = request.body().data().includeAuthorizedOperations();
         RequestedGroups requested = RequestedGroups.of(request.body().data().groups(), AclOperation.DESCRIBE, rights);
         Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());

@@ -5,11 +5,13 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -46,6 +48,8 @@ final class OffsetFetchHandler implements CheckingHandler<OffsetFetchRequest, Of
             ApiRequest<OffsetFetchRequest> request, Rights rights, ResponseCallback<OffsetFetchResponseData> callback) {
         short version = request.version();
         List<OffsetFetchRequestGroup> requested = request.body().groups();
+        Repeats.requireFew(requested.stream().map(OffsetFetchRequestGroup::groupId), "groups");
+        requested.forEach(group -> Repeats.requireFew(partitions(group), "partitions"));
         ResponseCollector<OffsetFetchResponseGroup> gathering = new ResponseCollector<>(
                 requested.size(),
                 answers -> callback.answer(
@@ -120,6 +124,13 @@ final class OffsetFetchHandler implements CheckingHandler<OffsetFetchRequest, Of
             }
         }
         return named;
+    }
+
+    private static Stream<String> partitions(OffsetFetchRequestGroup group) {
+        return Stream.ofNullable(group.topics())
+                .flatMap(List::stream)
+                .flatMap(topic -> topic.partitionIndexes().stream()
+                        .map(index -> index + " " + (topic.name().isEmpty() ? topic.topicId() : topic.name())));
     }
 
     private static OffsetFetchResponseTopics failed(OffsetFetchRequestTopics topic, Errors error) {

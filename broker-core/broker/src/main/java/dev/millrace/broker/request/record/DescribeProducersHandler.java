@@ -5,6 +5,7 @@ import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.CheckingHandler;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ final class DescribeProducersHandler
             ApiRequest<DescribeProducersRequest> request,
             Rights rights,
             ResponseCallback<DescribeProducersResponseData> callback) {
+        Repeats.requireFew(
+                request.body().data().topics().stream()
+                        .flatMap(topic -> topic.partitionIndexes().stream().map(index -> index + " " + topic.name())),
+                "partitions");
         DescribeProducersResponseData response = new DescribeProducersResponseData();
         List<Runnable> work = new ArrayList<>();
         AtomicInteger outstanding = new AtomicInteger(1);

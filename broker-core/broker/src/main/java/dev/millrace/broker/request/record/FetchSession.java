@@ -1,6 +1,7 @@
 package dev.millrace.broker.request.record;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,22 @@ final class FetchSession {
     record Owner(KafkaPrincipal principal, boolean privileged) {}
 
     /** A partition as requests identify it: by topic id from version 13 on, by topic name before. */
-    private record Key(String topic, Uuid topicId, int partition) {}
+    private record Key(String topic, Uuid topicId, int partition) implements Comparable<Key> {
+        private static final int PARTITION_BYTES = 200;
+
+        /** Keeps the map fast when a client chooses equal hash codes. */
+        private static final Comparator<Key> ORDER =
+                Comparator.comparingInt(Key::partition).thenComparing(Key::topicId).thenComparing(Key::topic);
+
+        int weight() {
+            return 1 + topic.length() / PARTITION_BYTES;
+        }
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /** A partition of the session, with the client's latest fetch position and the offsets last sent to it. */
     private static final class SessionPartition {
@@ -53,6 +69,7 @@ final class FetchSession {
     private final Map<Key, SessionPartition> partitions = new LinkedHashMap<>();
 
     private int epoch;
+    private long weight;
 
     FetchSession(int id, FetchRequest request, Owner owner, FetchResponseData first, long nowMs) {
         this.id = id;
@@ -93,6 +110,11 @@ final class FetchSession {
         return partitions.size();
     }
 
+    /** Returns the memory of the session, in partitions with a short topic name. */
+    synchronized long weight() {
+        return weight;
+    }
+
     synchronized boolean isEmpty() {
         return partitions.isEmpty();
     }
@@ -106,8 +128,10 @@ final class FetchSession {
             return Errors.INVALID_FETCH_SESSION_EPOCH;
         }
         for (FetchRequestData.ForgottenTopic topic : request.data().forgottenTopicsData()) {
-            topic.partitions()
-                    .forEach(partition -> partitions.remove(new Key(topic.topic(), topic.topicId(), partition)));
+            for (int partition : topic.partitions()) {
+                Key key = new Key(topic.topic(), topic.topicId(), partition);
+                weight -= partitions.remove(key) == null ? 0 : key.weight();
+            }
         }
         addPartitions(request.data());
         epoch = FetchMetadata.nextEpoch(epoch);
@@ -118,7 +142,13 @@ final class FetchSession {
         for (FetchRequestData.FetchTopic topic : request.topics()) {
             for (FetchPartition position : topic.partitions()) {
                 Key key = new Key(topic.topic(), topic.topicId(), position.partition());
-                partitions.computeIfAbsent(key, unused -> new SessionPartition(position)).position = position;
+                position.unknownTaggedFields().clear();
+                SessionPartition known = partitions.putIfAbsent(key, new SessionPartition(position));
+                if (known == null) {
+                    weight += key.weight();
+                } else {
+                    known.position = position;
+                }
             }
         }
     }

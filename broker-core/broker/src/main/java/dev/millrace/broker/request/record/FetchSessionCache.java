@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the fetch sessions in a limited number of slots, and decides which session a new one evicts (KIP-227). Sessions
+ * Holds the fetch sessions in a limited number of slots and bytes, and decides which session a new one evicts (KIP-227). Sessions
  * of followers are privileged, because all consumers of a partition depend on replication. Guarded by
  * {@link FetchSessions}.
  */
@@ -31,7 +31,7 @@ final class FetchSessionCache {
         }
     }
 
-    private record Slot(FetchSession session, Priority priority, long lastUsedMs) {}
+    private record Slot(FetchSession session, Priority priority, long weight, long lastUsedMs) {}
 
     /** In order of last use, the least recently used first. */
     private final Map<Integer, Slot> slots = new LinkedHashMap<>();
@@ -43,6 +43,14 @@ final class FetchSessionCache {
      * Sessions that a privileged session can evict: those older than {@link #EVICTION_MS}, and all unprivileged ones.
      */
     private final TreeSet<Priority> evictableByPrivileged = new TreeSet<>();
+
+    private final long weightMax;
+    private long weight;
+
+    /** @param weightMax the limit for the partitions of all sessions, see {@link FetchSession#weight} */
+    FetchSessionCache(long weightMax) {
+        this.weightMax = weightMax;
+    }
 
     int size() {
         return slots.size();
@@ -61,22 +69,36 @@ final class FetchSessionCache {
     void remove(int id) {
         Slot slot = slots.remove(id);
         if (slot != null) {
+            weight -= slot.weight();
             evictableByAll.remove(slot.priority());
             evictableByPrivileged.remove(slot.priority());
         }
     }
 
-    /** Updates a session after a request. Does nothing if the session has been evicted. */
-    void touch(FetchSession session, long nowMs) {
-        if (get(session.id()) == session) {
-            put(session, nowMs);
+    /** Updates a session after a request. Removes it if it has outgrown the memory. Returns false then. */
+    boolean touch(FetchSession session, long nowMs) {
+        if (get(session.id()) != session) {
+            return true; // evicted meanwhile, which the next request finds
         }
+        remove(session.id());
+        return putIfRoom(session, nowMs);
+    }
+
+    private boolean putIfRoom(FetchSession session, long nowMs) {
+        while (weight + session.weight() > weightMax) {
+            if (session.weight() > weightMax || slots.isEmpty() || !evictFor(session, nowMs)) {
+                return false;
+            }
+        }
+        put(session, nowMs);
+        return true;
     }
 
     private void put(FetchSession session, long nowMs) {
-        remove(session.id());
         Priority priority = new Priority(session.isPrivileged(), session.size(), session.id());
-        slots.put(session.id(), new Slot(session, priority, nowMs));
+        Slot slot = new Slot(session, priority, session.weight(), nowMs);
+        slots.put(session.id(), slot);
+        weight += slot.weight();
         boolean evictable = nowMs - session.createdMs() > EVICTION_MS;
         if (evictable) {
             evictableByAll.add(priority);
@@ -91,11 +113,7 @@ final class FetchSessionCache {
         while (slots.size() > slotsMax) {
             remove(leastRecentlyUsed().session().id());
         }
-        if (slots.size() < slotsMax || (slotsMax > 0 && evictFor(session, nowMs))) {
-            put(session, nowMs);
-            return true;
-        }
-        return false;
+        return (slots.size() < slotsMax || (slotsMax > 0 && evictFor(session, nowMs))) && putIfRoom(session, nowMs);
     }
 
     private Slot leastRecentlyUsed() {

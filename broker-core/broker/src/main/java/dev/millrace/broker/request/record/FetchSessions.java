@@ -20,10 +20,14 @@ final class FetchSessions {
     private final IntSupplier slotsMax;
     private final IntSupplier randomIds;
 
-    private final FetchSessionCache cache = new FetchSessionCache();
+    private final FetchSessionCache cache;
 
-    /** @param randomIds supplies ids for new sessions; invalid and used ones are skipped */
-    FetchSessions(IntSupplier slotsMax, IntSupplier randomIds) {
+    /**
+     * @param partitionsMax the limit for all sessions together
+     * @param randomIds supplies ids for new sessions; invalid and used ones are skipped
+     */
+    FetchSessions(IntSupplier slotsMax, long partitionsMax, IntSupplier randomIds) {
+        this.cache = new FetchSessionCache(partitionsMax);
         this.slotsMax = slotsMax;
         this.randomIds = randomIds;
     }
@@ -57,12 +61,13 @@ final class FetchSessions {
             remove(session.id());
             return new FetchContext.Sessionless(request);
         }
-        touch(session, nowMs);
-        return new FetchContext.Incremental(session);
+        return touch(session, nowMs)
+                ? new FetchContext.Incremental(session)
+                : new FetchContext.SessionError(Errors.FETCH_SESSION_ID_NOT_FOUND);
     }
 
-    private synchronized void touch(FetchSession session, long nowMs) {
-        cache.touch(session, nowMs);
+    private synchronized boolean touch(FetchSession session, long nowMs) {
+        return cache.touch(session, nowMs);
     }
 
     private synchronized @Nullable FetchSession find(int id, KafkaPrincipal principal) {

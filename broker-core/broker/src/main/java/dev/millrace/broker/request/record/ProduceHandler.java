@@ -4,6 +4,7 @@ import dev.millrace.broker.coordination.transaction.RequestTransactionVerificati
 import dev.millrace.broker.coordination.transaction.TransactionVerifier;
 import dev.millrace.broker.coordination.transaction.TransactionalWrite;
 import dev.millrace.broker.coordinator.transaction.TransactionVersions;
+import dev.millrace.broker.log.AppendCost;
 import dev.millrace.broker.log.AppendResult;
 import dev.millrace.broker.log.batch.RecordErrors;
 import dev.millrace.broker.log.batch.TransactionalBatch;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -37,6 +39,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnsupportedCompressionTypeException;
@@ -68,6 +71,12 @@ final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceRes
 
     /** The first version that identifies topics by id (KIP-516). */
     private static final short USES_TOPIC_IDS = 13;
+
+    /** A batch that expands by no more than this factor has paid for its cost with its size. */
+    private static final int EXPANSION_MAX = 32;
+
+    /** The limit for further expansion in one request. Later batches get an error that producers retry. */
+    private static final long EXCESS_BYTES_MAX = 128 << 20;
 
     private final BrokerContext context;
     private final TransactionVerifier verifier;
@@ -114,6 +123,8 @@ final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceRes
         private final ClusterImage image = context.image();
         private final Map<Loop, List<Append>> appends = new HashMap<>(2);
         private final AtomicInteger outstanding = new AtomicInteger(1);
+        private final AtomicLong excessBytes = new AtomicLong();
+        private final AtomicInteger recordErrors = new AtomicInteger();
 
         /** The first transactional batch of the request. */
         private @Nullable TransactionalBatch transactional;
@@ -297,7 +308,8 @@ final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceRes
                     .setErrorCode(Errors.forException(error).code())
                     .setErrorMessage(error.getMessage())
                     .setBaseOffset(-1);
-            if (error instanceof RecordErrors withRecords) {
+            if (error instanceof RecordErrors withRecords
+                    && recordErrors.getAndAdd(withRecords.recordErrors().size()) < RecordErrors.LISTED_MAX) {
                 withRecords.recordErrors().forEach(record -> partition
                         .recordErrors()
                         .add(new BatchIndexAndErrorMessage()
@@ -349,7 +361,16 @@ final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceRes
 
         @Override
         public void proceed() {
+            if (produce.excessBytes.get() > EXCESS_BYTES_MAX) {
+                refuse(new TimeoutException("The request's batches expand too much: send this one again."));
+                return;
+            }
+            long allowed = AppendCost.bytesDecompressed() + (long) EXPANSION_MAX * batches.remaining();
             partition.writes().append(batches, acks, timeoutMs, this);
+            long excess = AppendCost.bytesDecompressed() - allowed;
+            if (excess > 0) {
+                produce.excessBytes.addAndGet(excess);
+            }
         }
 
         @Override

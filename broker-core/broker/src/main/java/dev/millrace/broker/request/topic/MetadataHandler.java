@@ -10,6 +10,8 @@ import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,8 @@ import org.apache.kafka.common.resource.ResourceType;
  * the client and the configs allow it.
  */
 final class MetadataHandler implements CheckingHandler<MetadataRequest, MetadataResponseData> {
+
+    private static final int REFUSED_TOPICS_MAX = 1_000;
 
     private final BrokerContext context;
     private final AutoTopicCreation creation;
@@ -92,6 +96,8 @@ final class MetadataHandler implements CheckingHandler<MetadataRequest, Metadata
         if (topics != null && (request.version() == 10 || request.version() == 11)) {
             for (MetadataRequestTopic topic : topics) {
                 if (topic.name() == null || !topic.topicId().equals(Uuid.ZERO_UUID)) {
+                    // The error response lists each topic under its name, and equal names take cubic time.
+                    request.body().data().setTopics(topics.subList(0, Math.min(topics.size(), REFUSED_TOPICS_MAX)));
                     throw new InvalidRequestException(
                             "Topic IDs are not supported in requests for version " + request.version());
                 }
@@ -103,8 +109,12 @@ final class MetadataHandler implements CheckingHandler<MetadataRequest, Metadata
      * Returns the requested topics without duplicates. If any topic is requested by id, those requested by name are
      * ignored.
      */
-    private static Set<MetadataRequestTopic> wanted(MetadataRequest request) {
-        Set<MetadataRequestTopic> wanted = new LinkedHashSet<>(request.data().topics());
+    private static Collection<MetadataRequestTopic> wanted(MetadataRequest request) {
+        Map<Object, MetadataRequestTopic> distinct = new LinkedHashMap<>();
+        for (MetadataRequestTopic topic : request.data().topics()) {
+            distinct.putIfAbsent(isById(topic) ? topic.topicId() : topic.name(), topic);
+        }
+        Collection<MetadataRequestTopic> wanted = distinct.values();
         if (wanted.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))) {
             wanted.removeIf(topic -> topic.topicId().equals(Uuid.ZERO_UUID));
         }
@@ -182,10 +192,23 @@ final class MetadataHandler implements CheckingHandler<MetadataRequest, Metadata
 
     /** Repeats the name or the id of the request, and reveals nothing else about the topic. */
     private static MetadataResponseTopic failed(MetadataRequestTopic wanted, Errors error) {
-        return new MetadataResponseTopic()
+        return (isById(wanted) ? new NamelessTopic() : new MetadataResponseTopic())
                 .setTopicId(wanted.topicId())
                 .setName(isById(wanted) ? null : wanted.name())
                 .setErrorCode(error.code());
+    }
+
+    /** The response's table hashes topics by name. Many without one would take cubic time. */
+    private static final class NamelessTopic extends MetadataResponseTopic {
+        @Override
+        public int hashCode() {
+            return topicId().hashCode();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof NamelessTopic && super.equals(other);
+        }
     }
 
     private static Errors whyUnknown(String name, Map<String, ApiException> errors) {

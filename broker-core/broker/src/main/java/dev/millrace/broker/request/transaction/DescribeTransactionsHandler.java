@@ -4,6 +4,7 @@ import dev.millrace.broker.coordinator.transaction.DescribeTransaction;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
@@ -37,6 +38,7 @@ final class DescribeTransactionsHandler
             Rights rights,
             ResponseCallback<DescribeTransactionsResponseData> callback) {
         List<String> ids = request.body().data().transactionalIds();
+        Repeats.requireFew(ids.stream(), "transactional ids");
         ResponseCollector<TransactionState> states = new ResponseCollector<>(
                 ids.size(), all -> callback.answer(new DescribeTransactionsResponseData().setTransactionStates(all)));
         for (int i = 0; i < ids.size(); i++) {

@@ -22,7 +22,7 @@ final class FetchSessionCacheTest {
 
     private int slots = 2;
     private int ids;
-    private final FetchSessions sessions = new FetchSessions(() -> slots, () -> ++ids);
+    private final FetchSessions sessions = new FetchSessions(() -> slots, 1_000, () -> ++ids);
 
     private static FetchRequest request(FetchMetadata metadata, int partitions) {
         return FetchRequest.Builder.forConsumer((short) 13, 0, 1, wanted(partitions))
@@ -246,5 +246,23 @@ final class FetchSessionCacheTest {
                 .isEqualTo(NONE);
         isKnown(small, 2, TIME_MS + 60);
         assertThat(begin(5, TIME_MS + 70)).isNotEqualTo(NONE);
+    }
+
+    @Test
+    void limits_the_partitions_of_all_sessions_and_makes_room_for_a_follower() {
+        int first = begin(600, 0);
+        assertThat(begin(600, 0)).isEqualTo(NONE);
+
+        assertThat(follow(600, 0)).isNotEqualTo(NONE);
+        assertThat(isKnown(first, 1, 0)).isFalse();
+    }
+
+    @Test
+    void ends_a_session_that_grows_beyond_the_limit() {
+        int session = begin(600, 0);
+
+        assertThat(sessions.begin(request(new FetchMetadata(session, 1), 1_001), KafkaPrincipal.ANONYMOUS, false, 0))
+                .isInstanceOf(FetchContext.SessionError.class);
+        assertThat(begin(1_000, 0)).isNotEqualTo(NONE);
     }
 }

@@ -53,6 +53,11 @@ public final class BatchValidator {
         return size;
     }
 
+    /** Returns how many bytes the calling thread has decompressed so far, to validate batches. */
+    public static long bytesDecompressedByThisThread() {
+        return WALKS.get().bytesDecompressed();
+    }
+
     /** Checks the size limits, which apply to every batch that a leader appends. */
     public static void checkSize(int size, LogConfig config, String log) {
         if (size > config.maxMessageBytes()) {
@@ -106,7 +111,7 @@ public final class BatchValidator {
 
     private static void checkRecords(ByteBuffer buffer, int at, int size, LogConfig config, long nowMs, String log) {
         RecordScan walk = WALKS.get();
-        walk.begin(buffer, at, size, DecompressionLimit.bytesMax(config, BatchHeader.compression(buffer, at)));
+        walk.begin(buffer, at, size, config);
         try {
             int count = BatchHeader.count(buffer, at);
             long baseTimestamp = BatchHeader.baseTimestamp(buffer, at);
@@ -166,12 +171,14 @@ public final class BatchValidator {
         List<RecordErrors.RecordError> errors = new ArrayList<>();
         boolean outOfTime = false;
         walk.end();
-        walk.begin(buffer, at, size, DecompressionLimit.bytesMax(config, BatchHeader.compression(buffer, at)));
+        walk.begin(buffer, at, size, config);
         long baseTimestamp = BatchHeader.baseTimestamp(buffer, at);
         for (int i = 0; i < BatchHeader.count(buffer, at); i++) {
             walk.next();
             long timestamp = baseTimestamp + walk.timestampDelta();
-            if (config.compact() && !walk.hasKey()) {
+            if (errors.size() >= RecordErrors.LISTED_MAX) {
+                outOfTime |= !config.logAppendTime() && !isInTime(timestamp, config, nowMs);
+            } else if (config.compact() && !walk.hasKey()) {
                 errors.add(new RecordErrors.RecordError(i, "A record of a compacted topic must have a key."));
             } else if (!config.logAppendTime() && !isInTime(timestamp, config, nowMs)) {
                 outOfTime = true;

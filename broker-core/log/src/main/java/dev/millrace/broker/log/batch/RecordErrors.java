@@ -10,6 +10,9 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
  */
 public interface RecordErrors {
 
+    /** No more records of a batch are listed, since a small compressed batch can have a million. */
+    int LISTED_MAX = 10_000;
+
     /**
      * An invalid record.
      *

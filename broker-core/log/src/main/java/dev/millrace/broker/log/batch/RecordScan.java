@@ -1,5 +1,6 @@
 package dev.millrace.broker.log.batch;
 
+import dev.millrace.broker.log.config.LogConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -26,6 +27,8 @@ final class RecordScan {
     private InputStream source = InputStream.nullInputStream();
     private long consumedBefore;
     private long expandedBytesMax;
+    private int recordBytesMax;
+    private long bytesDecompressed;
 
     private int index;
     private boolean keyPresent;
@@ -35,19 +38,20 @@ final class RecordScan {
     /**
      * Starts before the first record of a batch.
      *
-     * @param expandedBytes the maximum decompressed size, from {@link DecompressionLimit}
      * @throws InvalidRecordException if the records cannot be decompressed
      */
-    void begin(ByteBuffer buffer, int at, int size, long expandedBytes) {
+    void begin(ByteBuffer buffer, int at, int size, LogConfig config) {
         CompressionType compression = CompressionType.forId(BatchHeader.compression(buffer, at));
         ByteBuffer records = buffer.slice(at + BatchHeader.RECORDS_AT, size - BatchHeader.RECORDS_AT);
         consumedBefore = 0;
         index = -1;
-        expandedBytesMax = expandedBytes;
+        expandedBytesMax = DecompressionLimit.bytesMax(config, compression.id);
+        recordBytesMax = config.decompressedRecordBytesMax();
         if (compression == CompressionType.NONE) {
             window = records;
             source = InputStream.nullInputStream();
             expandedBytesMax = Long.MAX_VALUE;
+            recordBytesMax = Integer.MAX_VALUE;
             return;
         }
         if (compression == CompressionType.SNAPPY) {
@@ -82,6 +86,10 @@ final class RecordScan {
         long start = consumed();
         if (length < 0) {
             throw malformed("has the size " + length);
+        }
+        if (length > recordBytesMax) {
+            throw malformed("has " + length + " bytes, which is more than max.decompressed.message.bytes = "
+                    + recordBytesMax);
         }
         readByte(); // attributes, which are unused
         timestampDelta = readVarlong();
@@ -134,6 +142,11 @@ final class RecordScan {
         return consumedBefore + window.position();
     }
 
+    /** Returns the decompressed size of all batches that this instance has scanned. */
+    long bytesDecompressed() {
+        return bytesDecompressed;
+    }
+
     private int readVarint() {
         int raw = 0;
         for (int shift = 0; shift < 35; shift += 7) {
@@ -182,6 +195,7 @@ final class RecordScan {
         try {
             int read = source.read(chunk, 0, WINDOW_BYTES);
             window = read <= 0 ? NOTHING : chunkView.clear().limit(read);
+            bytesDecompressed += window.remaining();
             checkExpansion();
             return read > 0;
         } catch (RecordTooLargeException e) {

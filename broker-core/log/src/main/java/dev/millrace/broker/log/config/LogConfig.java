@@ -8,6 +8,7 @@ package dev.millrace.broker.log.config;
  * @param indexIntervalBytes index.interval.bytes
  * @param maxIndexBytes segment.index.bytes
  * @param maxMessageBytes max.message.bytes: the maximum size of a batch, including its header
+ * @param decompressedRecordBytesMax max.decompressed.message.bytes: the maximum size of a record in a compressed batch
  * @param retentionMs retention.ms; -1 for no limit
  * @param retentionBytes retention.bytes; -1 for no limit
  * @param delete whether cleanup.policy includes delete
@@ -27,6 +28,7 @@ public record LogConfig(
         int indexIntervalBytes,
         int maxIndexBytes,
         int maxMessageBytes,
+        int decompressedRecordBytesMax,
         long retentionMs,
         long retentionBytes,
         boolean delete,
@@ -54,6 +56,7 @@ public record LogConfig(
             4096,
             10 << 20,
             1_048_588,
+            Integer.MAX_VALUE - 8,
             604_800_000L,
             -1,
             true,
@@ -75,6 +78,7 @@ public record LogConfig(
                 DEFAULT.indexIntervalBytes,
                 1 << 20,
                 maxMessageBytes,
+                DEFAULT.decompressedRecordBytesMax,
                 -1,
                 -1,
                 true,

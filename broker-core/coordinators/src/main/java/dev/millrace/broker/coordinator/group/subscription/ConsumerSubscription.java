@@ -3,6 +3,8 @@ package dev.millrace.broker.coordinator.group.subscription;
 import dev.millrace.broker.coordinator.group.ClusterTopics;
 import dev.millrace.broker.coordinator.group.assignor.PartitionId;
 import dev.millrace.broker.coordinator.group.record.Bytes;
+import dev.millrace.broker.wire.DecodingCost;
+import dev.millrace.broker.wire.KeyUse;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,6 +15,7 @@ import org.apache.kafka.common.message.ConsumerProtocolAssignment;
 import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.types.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,9 @@ public record ConsumerSubscription(ConsumerProtocolSubscription message, short v
     /** The protocol type of groups whose members are consumers. */
     public static final String PROTOCOL_TYPE = "consumer";
 
+    /** Enough for a member that owns 100,000 topics. A constant, since every node must read a stored group alike. */
+    private static final long HEAP_BYTES_MAX = 256L << 20;
+
     /**
      * Returns null if the metadata cannot be read. Later versions of the format only append fields, so they are read as
      * the latest known version.
@@ -38,12 +44,19 @@ public record ConsumerSubscription(ConsumerProtocolSubscription message, short v
                 return null;
             }
             short known = (short) Math.min(version, ConsumerProtocolSubscription.HIGHEST_SUPPORTED_VERSION);
+            if (!isDecodable(ConsumerProtocolSubscription.SCHEMAS[known], buffer)) {
+                return null;
+            }
             return new ConsumerSubscription(
                     new ConsumerProtocolSubscription(new ByteBufferAccessor(buffer), known), known);
         } catch (RuntimeException unreadable) {
             // Clients can send any bytes, and Kafka's reader throws different exceptions for them.
             return null;
         }
+    }
+
+    private static boolean isDecodable(Schema schema, ByteBuffer buffer) {
+        return new DecodingCost(HEAP_BYTES_MAX, KeyUse.NAME_TABLES).add(schema, buffer.duplicate());
     }
 
     /** Returns the subscribed topics; null if the metadata cannot be read. */
@@ -99,6 +112,9 @@ public record ConsumerSubscription(ConsumerProtocolSubscription message, short v
         try {
             ByteBuffer buffer = ByteBuffer.wrap(assignment.value());
             short version = (short) Math.min(buffer.getShort(), ConsumerProtocolAssignment.HIGHEST_SUPPORTED_VERSION);
+            if (!isDecodable(ConsumerProtocolAssignment.SCHEMAS[version], buffer)) {
+                return null;
+            }
             ConsumerProtocolAssignment message =
                     new ConsumerProtocolAssignment(new ByteBufferAccessor(buffer), version);
             if (message.userData() != null && message.userData().hasRemaining()) {
