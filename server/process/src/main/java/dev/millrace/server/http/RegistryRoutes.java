@@ -56,7 +56,7 @@ public final class RegistryRoutes implements AutoCloseable {
                 .ruledBy(this::rules);
     }
 
-    private static boolean includes(String path) {
+    static boolean includes(String path) {
         return PATH.matcher(path).lookingAt();
     }
 

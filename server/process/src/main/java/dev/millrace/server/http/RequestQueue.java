@@ -7,14 +7,17 @@ import io.undertow.server.HttpServerExchange;
 import io.undertow.util.SameThreadExecutor;
 import io.undertow.util.StatusCodes;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on a limited number of requests at a time, lets further ones wait, and refuses the rest. Thread-safe.
+ * Passes on a limited number of requests at a time, lets further ones wait, and refuses the rest. Requests may have
+ * weights, such as the sizes of their bodies; the limits then apply to their sum. Thread-safe.
  *
  * <p>Undertow's {@code RequestLimit} ends a request without its lock. A request that joins its queue just then waits for the
  * next one, and a page that needs it never loads.
@@ -33,9 +36,22 @@ final class RequestQueue implements HttpHandler {
     private final int waitingMax;
     private final HttpHandler next;
     private final Queue<HttpServerExchange> waiting = new ArrayDeque<>();
+    private final ToIntFunction<HttpServerExchange> weight;
+    private final String refusal;
     private int running;
+    private int waitingWeight;
 
     RequestQueue(int runningMax, int waitingMax, HttpHandler next) {
+        this(runningMax, waitingMax, exchange -> 1, runningMax + " requests are being processed and " + waitingMax + " more wait", next);
+    }
+
+    /**
+     * @param weight the same for each call with an exchange, and at most {@code runningMax}
+     * @param refusal the cause, for a request that finds the queue full
+     */
+    RequestQueue(int runningMax, int waitingMax, ToIntFunction<HttpServerExchange> weight, String refusal, HttpHandler next) {
+        this.weight = weight;
+        this.refusal = refusal;
         this.runningMax = runningMax;
         this.waitingMax = waitingMax;
         this.next = next;
@@ -43,7 +59,7 @@ final class RequestQueue implements HttpHandler {
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
-        if (takePlace()) {
+        if (takePlace(exchange)) {
             exchange.addExchangeCompleteListener(this::onComplete);
             next.handleRequest(exchange);
         } else {
@@ -54,60 +70,68 @@ final class RequestQueue implements HttpHandler {
 
     private void enqueue(HttpServerExchange exchange) {
         switch (admit(exchange)) {
-            case RUNS -> resume(exchange);
+            case RUNS -> resume(List.of(exchange));
             case WAITS -> {}
             case REFUSED ->
                 Connectors.executeRootHandler(
                         Refusal.always(
                                 StatusCodes.SERVICE_UNAVAILABLE,
-                                runningMax + " requests are being processed and " + waitingMax
-                                        + " more wait: try again later"),
+                                refusal + ": try again later"),
                         exchange);
         }
     }
 
     private void onComplete(HttpServerExchange exchange, ExchangeCompletionListener.NextListener listeners) {
-        resume(passPlaceOn());
+        resume(passPlaceOn(exchange));
         listeners.proceed();
     }
 
-    /** Continues a request that has got a place. If it has ended meanwhile, the next one gets the place. */
-    private void resume(@Nullable HttpServerExchange first) {
-        for (HttpServerExchange exchange = first; exchange != null; exchange = passPlaceOn()) {
+    /** Continues requests that have got a place. If one has ended meanwhile, the next ones get its place. */
+    private void resume(List<HttpServerExchange> admitted) {
+        Queue<HttpServerExchange> rest = new ArrayDeque<>(admitted);
+        for (HttpServerExchange exchange = rest.poll(); exchange != null; exchange = rest.poll()) {
             try {
                 exchange.addExchangeCompleteListener(this::onComplete).dispatch(next);
-                return;
             } catch (IllegalStateException | RejectedExecutionException e) {
                 LOG.debug("A waiting request is dropped: path={} error={}", exchange.getRequestPath(), e.toString());
+                rest.addAll(passPlaceOn(exchange));
             }
         }
     }
 
-    private synchronized boolean takePlace() {
-        if (running >= runningMax) {
+    private synchronized boolean takePlace(HttpServerExchange exchange) {
+        return waiting.isEmpty() && fits(exchange);
+    }
+
+    /** Counts the request as running if there is room. */
+    private boolean fits(HttpServerExchange exchange) {
+        if (running + weight.applyAsInt(exchange) > runningMax) {
             return false;
         }
-        running++;
+        running += weight.applyAsInt(exchange);
         return true;
     }
 
     private synchronized Admission admit(HttpServerExchange exchange) {
-        if (takePlace()) {
+        if (takePlace(exchange)) {
             return Admission.RUNS;
         }
-        if (waiting.size() >= waitingMax) {
+        if (waitingWeight + weight.applyAsInt(exchange) > waitingMax) {
             return Admission.REFUSED;
         }
+        waitingWeight += weight.applyAsInt(exchange);
         waiting.add(exchange);
         return Admission.WAITS;
     }
 
-    /** Returns the request that gets a free place; null if none waits. */
-    private synchronized @Nullable HttpServerExchange passPlaceOn() {
-        HttpServerExchange exchange = waiting.poll();
-        if (exchange == null) {
-            running--;
+    /** Returns the requests that get the place of one that has ended. */
+    private synchronized List<HttpServerExchange> passPlaceOn(HttpServerExchange ended) {
+        running -= weight.applyAsInt(ended);
+        List<HttpServerExchange> admitted = new ArrayList<>();
+        while (!waiting.isEmpty() && fits(waiting.element())) {
+            waitingWeight -= weight.applyAsInt(waiting.element());
+            admitted.add(waiting.remove());
         }
-        return exchange;
+        return admitted;
     }
 }

@@ -30,6 +30,13 @@ final class UndertowServer implements AutoCloseable {
     private static final int BUFFERS_PER_THREAD = 4;
     private static final int IDLE_CONNECTION_MS_MAX = 60_000;
 
+    /** The request line and the headers. Undertow's default of 1 MiB lets a few hundred connections fill the heap. */
+    private static final int HEAD_BYTES_MAX = 64 << 10;
+
+    /** Further connections wait in the kernel. Each may hold its head in the heap, and a small body. */
+    private static final int CONNECTIONS_MAX =
+            (int) Math.max(256, Math.min(1 << 20, Runtime.getRuntime().maxMemory() / (4L * HEAD_BYTES_MAX)));
+
     /** Undertow hangs up beyond this size, by default 2 MiB. {@link WholeRequest} refuses a body long before. */
     private static final long DISCARDED_BYTES_MAX = 1L << 30;
 
@@ -51,6 +58,7 @@ final class UndertowServer implements AutoCloseable {
                 OptionMap.builder()
                         .set(UndertowOptions.BUFFER_PIPELINED_DATA, true)
                         .set(UndertowOptions.NO_REQUEST_TIMEOUT, IDLE_CONNECTION_MS_MAX)
+                        .set(UndertowOptions.MAX_HEADER_SIZE, HEAD_BYTES_MAX)
                         .set(UndertowOptions.MAX_ENTITY_SIZE, DISCARDED_BYTES_MAX)
                         .set(UndertowOptions.REQUEST_PARSE_TIMEOUT, limits.silenceMs())
                         .getMap());
@@ -73,6 +81,8 @@ final class UndertowServer implements AutoCloseable {
                 worker,
                 OptionMap.builder()
                         .set(Options.TCP_NODELAY, true)
+                        .set(Options.CONNECTION_HIGH_WATER, CONNECTIONS_MAX)
+                        .set(Options.CONNECTION_LOW_WATER, CONNECTIONS_MAX)
                         .set(Options.READ_TIMEOUT, limits.silenceMs())
                         .set(Options.WRITE_TIMEOUT, limits.silenceMs())
                         .getMap());

@@ -17,13 +17,27 @@ import java.util.function.Consumer;
 
 /**
  * Passes on a request when all of it has arrived, so that no thread waits for a slow client. Refuses bodies that are too
- * large.
+ * large, and bounds the memory of all bodies: those that arrive, those that wait, and those that are parsed.
  */
 final class WholeRequest implements HttpHandler {
 
     private static final AttachmentKey<AtomicLong> RECEIVED = AttachmentKey.create(AtomicLong.class);
 
+    private static final AttachmentKey<Integer> SIZE = AttachmentKey.create(Integer.class);
+
+    /** Bodies up to this size are limited by the threads of their routes alone. */
+    private static final int SMALL_BYTES_MAX = 32 << 10;
+
+    /** The memory for arriving bodies, and again for waiting ones, in bodies of the largest size. */
+    private static final int BODIES_MAX = 8;
+
     private final int bytesMax;
+    private final ArrivingBodies arriving;
+    private final HttpHandler large;
+
+    /** Separate, because other routes call the registry while they hold their place. */
+    private final HttpHandler largeForRegistry;
+
     private final HttpHandler next;
     private final HttpHandler receive;
 
@@ -35,6 +49,9 @@ final class WholeRequest implements HttpHandler {
     WholeRequest(int bytesMax, int bufferBytes, HttpHandler next) {
         this.bytesMax = bytesMax;
         this.next = next;
+        this.arriving = new ArrivingBodies((long) BODIES_MAX * bytesMax);
+        this.large = inTurns(bytesMax, next);
+        this.largeForRegistry = inTurns(bytesMax, next);
         // The buffers hold a little more than the largest body, so full buffers mean a larger one.
         HttpHandler buffering = new RequestBufferingHandler(this::pass, bytesMax / bufferBytes + 1);
         this.receive = new HttpContinueAcceptingHandler(exchange -> {
@@ -42,6 +59,16 @@ final class WholeRequest implements HttpHandler {
                     .remove(Headers.EXPECT); // Already answered. The buffering would leave out such a body.
             buffering.handleRequest(exchange);
         });
+    }
+
+    /** Parsed JSON takes up to thirty times its size, so the running bodies together are no larger than one may be. */
+    private static HttpHandler inTurns(int bytesMax, HttpHandler next) {
+        return new RequestQueue(
+                bytesMax,
+                BODIES_MAX * bytesMax,
+                exchange -> exchange.getAttachment(SIZE),
+                "Too many large bodies wait",
+                next);
     }
 
     @Override
@@ -53,17 +80,29 @@ final class WholeRequest implements HttpHandler {
         } else {
             var received = new AtomicLong();
             exchange.putAttachment(RECEIVED, received);
-            exchange.addRequestWrapper(
-                    (body, same) -> new BytesReceivedStreamSourceConduit(body.create(), received::addAndGet));
+            arriving.onBegin(exchange);
+            exchange.addExchangeCompleteListener((same, listeners) -> {
+                arriving.onEnd(exchange);
+                listeners.proceed();
+            });
+            exchange.addRequestWrapper((body, same) -> new BytesReceivedStreamSourceConduit(body.create(), count -> {
+                received.addAndGet(count);
+                arriving.onReceived(exchange, count);
+            }));
             receive.handleRequest(exchange);
         }
     }
 
     private void pass(HttpServerExchange exchange) throws Exception {
-        if (exchange.getAttachment(RECEIVED).get() > bytesMax) {
+        arriving.onEnd(exchange);
+        long size = exchange.getAttachment(RECEIVED).get();
+        if (size > bytesMax) {
             refuse(exchange);
-        } else {
+        } else if (size <= SMALL_BYTES_MAX) {
             next.handleRequest(exchange);
+        } else {
+            exchange.putAttachment(SIZE, (int) size);
+            (RegistryRoutes.includes(exchange.getRequestPath()) ? largeForRegistry : large).handleRequest(exchange);
         }
     }
 

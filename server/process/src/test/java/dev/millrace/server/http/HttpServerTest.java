@@ -269,6 +269,20 @@ class HttpServerTest {
     }
 
     @Test
+    void closes_the_oldest_connection_when_unfinished_bodies_fill_their_memory() throws IOException {
+        restart(new HttpLimits(Patience.LIMIT_MS * 2, 40_000, 8, 8));
+        String head = "POST /length HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 40000\r\n";
+        Socket oldest = send(head + "Expect: 100-continue\r\n\r\n");
+        oldest.getInputStream().readNBytes("HTTP/1.1 100 Continue\r\n\r\n".length());
+        for (int i = 0; i < 9; i++) {
+            send(head + "\r\n" + "x".repeat(39_999));
+        }
+
+        assertThat(answer(oldest)).doesNotContain("length");
+        assertThat(answer(send(head + "\r\n" + "x".repeat(40_000)))).endsWith("length 40000");
+    }
+
+    @Test
     void takes_the_largest_body_of_its_default_limit() throws IOException {
         String head =
                 "POST /length HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: 4194304\r\n\r\n";
