@@ -39,6 +39,7 @@ public final class ProvidedValues {
      * @param expiry receives the shortest validity of a value; not called if none expires
      */
     public Map<String, String> resolve(Map<String, String> config, LongConsumer expiry) {
+        config.forEach(ReferenceSearch::requireQuick);
         Set<String> references = config.values().stream()
                 .filter(Objects::nonNull)
                 .flatMap(value ->
