@@ -10,6 +10,7 @@ import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.access.Right;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.console.cluster.Catalog;
 import dev.millrace.console.cluster.Setting;
@@ -29,6 +30,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +56,8 @@ public final class TopicsResource {
 
     /** The new number of partitions. */
     public record Growth(int partitions) {}
+
+    private static final int SETTINGS_MAX = 200;
 
     private final ConsoleContext context;
     private final Snapshots<TopicDetails> details;
@@ -114,6 +118,7 @@ public final class TopicsResource {
     public List<TopicChanges.SettingChange> configure(
             @Context Caller caller, @QueryParam("name") @Nullable String topic, @Nullable Configuration body) {
         Configuration wanted = Parameters.required("body", body);
+        requireFew(Objects.requireNonNullElse(wanted.unset(), List.of()));
         return change(
                 caller,
                 topic,
@@ -175,8 +180,17 @@ public final class TopicsResource {
         }
     }
 
+    /** Kafka's client takes cubic time for many names with equal hash codes. */
+    private static void requireFew(Collection<String> settings) {
+        if (settings.size() > SETTINGS_MAX) {
+            throw RequestRefusedException.badRequest(
+                    "The body names " + settings.size() + " settings: a topic has fewer than " + SETTINGS_MAX);
+        }
+    }
+
     private static Map<String, String> complete(@Nullable Map<String, String> settings) {
         Map<String, String> given = Objects.requireNonNullElse(settings, Map.of());
+        requireFew(given.keySet());
         given.forEach((name, value) -> Parameters.required("value of " + name, value));
         return given;
     }

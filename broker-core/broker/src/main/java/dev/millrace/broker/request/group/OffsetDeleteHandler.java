@@ -5,6 +5,7 @@ import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.MappedCallback;
+import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.Uuid;
@@ -41,6 +42,12 @@ final class OffsetDeleteHandler implements CheckingHandler<OffsetDeleteRequest, 
             ResponseCallback<OffsetDeleteResponseData> callback) {
         rights.require(
                 AclOperation.DELETE, ResourceType.GROUP, request.body().data().groupId());
+        // The response merges the entries of a topic into one table, where equal numbers take cubic time.
+        Repeats.requireFew(
+                request.body().data().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .map(partition -> partition.partitionIndex() + " " + topic.name())),
+                "partitions");
         OffsetDeleteResponse.Builder response = new OffsetDeleteResponse.Builder();
         OffsetDeleteRequestTopicCollection topics = new OffsetDeleteRequestTopicCollection();
         for (OffsetDeleteRequestTopic topic : request.body().data().topics()) {
