@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Endpoint;
@@ -63,6 +64,9 @@ public final class Broker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
     private static final int CLOSE_SECONDS_MAX = 20;
+
+    /** Closing a log mostly waits for flushes, and concurrent ones share a commit of the file system's journal. */
+    private static final int CLOSING_THREADS = 16;
 
     private final BrokerConfig config;
     private final FatalErrorHandler fatal;
@@ -173,6 +177,13 @@ public final class Broker implements AutoCloseable {
         register(() -> step.get().get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS));
     }
 
+    private void onCloseLogs(Supplier<CompletableFuture<?>> step) {
+        onClose(() -> {
+            threads.diskPool.resize(Math.max(config.diskThreads(), CLOSING_THREADS));
+            return step.get();
+        });
+    }
+
     private Supplier<ClusterImage> startStandalone() throws IOException {
         String clusterId = directories.claim(directories.clusterId(), config.nodeId());
         Loop loop = environment.metadataLoop();
@@ -186,7 +197,7 @@ public final class Broker implements AutoCloseable {
                 cause -> environment.failForDirectory(config.metadataLogDir().toString(), cause.toString()));
         BrokerServices services = new BrokerServices(config, environment, metadata, null);
         prepare(services);
-        onClose(services::close);
+        onCloseLogs(services::close);
         NodeAuthorizer authorizer = environment.authorizer();
         if (authorizer != null) {
             authorizer.storeIn(metadata);
@@ -274,7 +285,7 @@ public final class Broker implements AutoCloseable {
                 new ClusterBroker(node, newClient(config.security().ofBrokers()), controllerSettings());
         prepare(broker.services);
         ApiHandlers table = broker.handlers(quotas, reporters);
-        onClose(broker::close);
+        onCloseLogs(broker::close);
         register(network::drain);
         onClose(broker::handOver);
         return broker.start(authorized, () -> network.start(table));
@@ -432,6 +443,10 @@ public final class Broker implements AutoCloseable {
         for (AutoCloseable part = started.poll(); part != null; part = started.poll()) {
             try {
                 part.close();
+            } catch (TimeoutException e) {
+                LOG.warn(
+                        "A part of the broker has not stopped within {} s; the next start recovers the logs that stay open",
+                        CLOSE_SECONDS_MAX);
             } catch (Exception e) {
                 LOG.error("A part of the broker failed to stop", e);
             }

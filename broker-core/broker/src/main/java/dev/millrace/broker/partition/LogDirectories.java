@@ -273,23 +273,20 @@ final class LogDirectories {
      * Creates the directory of a partition if it is missing. An existing directory of another topic of the same name is renamed, not deleted, because no one asked for its deletion.
      */
     static void prepare(Place place, TopicIdPartition id) throws IOException {
+        PartitionMetadataFile file = new PartitionMetadataFile(place.disk(), place.directory());
+        Uuid owner = file.read();
+        if (id.topicId().equals(owner)) {
+            return;
+        }
         if (!place.disk().exists("")) {
             // Recreating the directory would write records under the mount point, where they disappear when the disk is
             // mounted again.
             throw new IOException(place.disk().describe("") + " is gone");
         }
-        PartitionMetadataFile file = new PartitionMetadataFile(place.disk(), place.directory());
-        boolean there = place.disk().exists(place.directory());
-        if (there) {
-            Uuid owner = file.read();
-            if (owner != null && !owner.equals(id.topicId())) {
-                renameStray(place, owner);
-                there = false;
-            }
+        if (owner != null) {
+            renameStray(place, owner);
         }
-        if (!there) {
-            place.disk().createDirectory(place.directory());
-        }
+        place.disk().createDirectory(place.directory());
         file.writeIfMissing(id.topicId());
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public final class Partitions implements ImageSubscriber {
     private static final long PROBE_INTERVAL_MS = 10_000;
 
     private static final long ISR_REVIEW_INTERVAL_MS = 500;
+
+    /** A visit may read from the disk: retention needs the timestamps of segments. */
+    private static final int VISITS_PER_STEP = 128;
 
     private final PartitionSettings settings;
     private final LogDirectories directories;
@@ -435,10 +439,25 @@ public final class Partitions implements ImageSubscriber {
     private void repeat(Loop loop, long intervalMs, Consumer<Partition> task) {
         loop.schedule(loop.nowMs() + intervalMs, () -> {
             if (!closing) {
-                all().stream().filter(partition -> partition.loop() == loop).forEach(task);
-                repeat(loop, intervalMs, task);
+                visit(loop, all().iterator(), task, () -> repeat(loop, intervalMs, task));
             }
         });
+    }
+
+    /** Visits the partitions of the loop in steps, between which it serves requests. */
+    private void visit(Loop loop, Iterator<Partition> remaining, Consumer<Partition> task, Runnable done) {
+        for (int visited = 0; visited < VISITS_PER_STEP && remaining.hasNext(); ) {
+            Partition partition = remaining.next();
+            if (partition.loop() == loop) {
+                task.accept(partition);
+                visited++;
+            }
+        }
+        if (remaining.hasNext()) {
+            loop.execute(() -> visit(loop, remaining, task, done));
+        } else {
+            done.run();
+        }
     }
 
     /**

@@ -29,12 +29,7 @@ public final class DiskPool implements Executor, AutoCloseable {
         this.fatal = fatal;
         AtomicInteger made = new AtomicInteger();
         this.threads = new ThreadPoolExecutor(
-                threadsMax,
-                threadsMax,
-                IDLE_SECONDS_MAX,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                task -> {
+                threadsMax, threadsMax, IDLE_SECONDS_MAX, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = new Thread(task, "millrace-disk-" + made.getAndIncrement());
                     thread.setDaemon(true);
                     return thread;

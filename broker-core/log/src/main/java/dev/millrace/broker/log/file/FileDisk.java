@@ -59,8 +59,12 @@ public final class FileDisk implements Disk {
         if (!Files.isDirectory(path)) {
             return List.of();
         }
+        return descriptors.withRoom(() -> entriesOf(path));
+    }
+
+    private static List<Entry> entriesOf(Path directory) throws IOException {
         List<Entry> entries = new ArrayList<>();
-        try (DirectoryStream<Path> children = descriptors.withRoom(() -> Files.newDirectoryStream(path))) {
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
             for (Path child : children) {
                 BasicFileAttributes attributes = Files.readAttributes(child, BasicFileAttributes.class);
                 entries.add(new Entry(child.getFileName().toString(), attributes.size(), attributes.isDirectory()));

@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class IndexFile {
     private static final int TAIL_ENTRIES_FIRST = 4;
 
-    /** Each partition may hold this many entries for as long as it is idle. */
-    private static final int TAIL_ENTRIES_MAX = 32;
+    /** The tail's limit grows with the index: an idle log holds its tail for good, and a busy one should rarely write it. */
+    private static final int SMALL_TAIL_ENTRIES = 32;
+
+    private static final int STORED_PER_TAIL_ENTRY = 16;
+    private static final int TAIL_ENTRIES_MAX = 512;
 
     /** Below this number, a search reads all remaining entries at once, which costs no more than reading one. */
     private static final int BLOCK_ENTRIES = 64;
@@ -143,7 +146,7 @@ public final class IndexFile {
             return null;
         }
         var index = new IndexFile(kind, location, "", file, (int) (size / kind.entryBytes));
-        if (index.count > TAIL_ENTRIES_MAX) {
+        if (index.count > SMALL_TAIL_ENTRIES) {
             return index;
         }
         try (file) {
@@ -175,13 +178,14 @@ public final class IndexFile {
     void add(long key, int value) throws IOException {
         View current = view;
         int inTail = count - current.stored;
-        if (inTail == TAIL_ENTRIES_MAX) {
+        int tailMax = Math.min(TAIL_ENTRIES_MAX, Math.max(SMALL_TAIL_ENTRIES, current.stored / STORED_PER_TAIL_ENTRY));
+        if (inTail == tailMax) {
             store();
             current = view;
             inTail = 0;
         }
         if (inTail == current.keys.length) {
-            int capacity = Math.min(TAIL_ENTRIES_MAX, Math.max(TAIL_ENTRIES_FIRST, 2 * inTail));
+            int capacity = Math.min(tailMax, Math.max(TAIL_ENTRIES_FIRST, 2 * inTail));
             current = new View(
                     current.stored, Arrays.copyOf(current.keys, capacity), Arrays.copyOf(current.values, capacity));
             view = current;

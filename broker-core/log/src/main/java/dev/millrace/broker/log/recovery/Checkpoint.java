@@ -30,11 +30,6 @@ public record Checkpoint(long logStartOffset, long recoveryPoint) {
                 ChecksummedNumbers.encode(HEADER, logStartOffset, recoveryPoint));
     }
 
-    /** Returns whether the directory has a checkpoint. Directories written by Apache Kafka do not. */
-    static boolean exists(Disk disk, String directory) throws IOException {
-        return disk.exists(directory + '/' + LogFileNames.CHECKPOINT);
-    }
-
     /** Writes the first checkpoint. It need not be durable, because the log is empty. */
     void create(Disk disk, String directory) throws IOException {
         AtomicFile.writeUnforced(

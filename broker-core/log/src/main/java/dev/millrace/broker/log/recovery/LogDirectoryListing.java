@@ -29,7 +29,11 @@ import org.slf4j.LoggerFactory;
  * @param transactionsUnknownFrom the first segment whose transaction index must be rebuilt, with all later ones
  */
 record LogDirectoryListing(
-        Set<String> names, NavigableMap<Long, Long> sizes, List<Long> snapshots, boolean truncating, long transactionsUnknownFrom) {
+        Set<String> names,
+        NavigableMap<Long, Long> sizes,
+        List<Long> snapshots,
+        boolean truncating,
+        long transactionsUnknownFrom) {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectoryListing.class);
 
     static LogDirectoryListing of(Disk disk, String directory, List<Disk.Entry> entries) throws IOException {
@@ -92,6 +96,11 @@ record LogDirectoryListing(
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Returns whether the directory has a checkpoint. Directories written by Apache Kafka do not. */
+    boolean hasCheckpoint() {
+        return names.contains(LogFileNames.CHECKPOINT);
     }
 
     /** Returns whether the segments are unchanged since the clean shutdown. */

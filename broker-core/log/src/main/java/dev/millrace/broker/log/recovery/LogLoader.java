@@ -118,8 +118,8 @@ public final class LogLoader {
         }
         logStartOffset = checkpoint.logStartOffset();
         recoveryPoint = checkpoint.recoveryPoint();
-        segmentGaps = SegmentGaps.read(disk, directory, !sizes.isEmpty());
-        if (written == null && (sizes.isEmpty() || Checkpoint.exists(disk, directory))) {
+        segmentGaps = SegmentGaps.read(disk, directory, listing);
+        if (written == null && (sizes.isEmpty() || listing.hasCheckpoint())) {
             checkpoint.create(disk, directory);
         }
         boolean epochsKnown = listing.names().contains(LogFileNames.LEADER_EPOCHS) && epochs.load();

@@ -23,12 +23,12 @@ public record SegmentGaps(long importedEnd) {
      * Reads the file. A log written by Apache Kafka has segments but no Millrace checkpoint when it is opened here
      * first.
      */
-    static SegmentGaps read(Disk disk, String directory, boolean hasSegments) throws IOException {
-        if (disk.exists(path(directory))) {
+    static SegmentGaps read(Disk disk, String directory, LogDirectoryListing listing) throws IOException {
+        if (listing.names().contains(LogFileNames.IMPORTED_END)) {
             long[] numbers = ChecksummedNumbers.read(disk, path(directory), HEADER, 1);
             return new SegmentGaps(numbers == null ? UNKNOWN : numbers[0]);
         }
-        return new SegmentGaps(hasSegments && !Checkpoint.exists(disk, directory) ? UNKNOWN : 0);
+        return new SegmentGaps(!listing.sizes().isEmpty() && !listing.hasCheckpoint() ? UNKNOWN : 0);
     }
 
     boolean isKnown() {

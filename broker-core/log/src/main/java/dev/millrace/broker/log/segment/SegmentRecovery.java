@@ -163,7 +163,8 @@ public final class SegmentRecovery {
         IndexFile times = IndexFile.open(IndexFile.Kind.TIME, location);
         if (offsets != null && times != null) {
             IndexFile.Cursor offset = offsets.cursor();
-            // The two files are written at different times. Behind the last time entry, the largest timestamp is unknown.
+            // The two files are written at different times. Behind the last time entry, the largest timestamp is
+            // unknown.
             IndexFile.Cursor time = times.cursor();
             int lastTime = time.floor(Integer.MAX_VALUE, IndexFile.By.VALUE);
             long timesEnd = lastTime < 0 ? -1 : time.value(lastTime);
