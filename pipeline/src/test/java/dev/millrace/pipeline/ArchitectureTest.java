@@ -14,7 +14,18 @@ class ArchitectureTest {
 
     /** In the order of a pipeline's way. */
     private static final List<String> PACKAGES = List.of(
-            "declaration", "show", "code", "graph", "end", "job", "plan", "expiry", "rights", "rollout", "report", "testing");
+            "declaration",
+            "show",
+            "code",
+            "graph",
+            "end",
+            "job",
+            "plan",
+            "expiry",
+            "rights",
+            "rollout",
+            "report",
+            "testing");
 
     @ArchTest
     static final ArchRule packages_use_those_before_them_only = layers();

@@ -147,9 +147,7 @@ public final class Broker implements AutoCloseable {
      * @throws KafkaException when the data can't be read; the message names the file
      */
     public static Broker start(BrokerConfig config) {
-        BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config)
-                ? config.inCluster()
-                : config;
+        BrokerConfig effective = config.cluster() == null && hasJoinedQuorum(config) ? config.inCluster() : config;
         effective.requireProtection();
         effective.notices().forEach(LOG::warn);
         effective.security().exposure().ifPresent(LOG::warn);

@@ -132,7 +132,8 @@ final class QuorumNode {
         }
         DeadBrokerDetector detector = new DeadBrokerDetector(membership, entry.network, host::isActive);
         raft.start();
-        entry.apis.start(new ControllerContext(raft, host, loader, settings, admission, mutationQuotas, detector::onHeartbeat));
+        entry.apis.start(
+                new ControllerContext(raft, host, loader, settings, admission, mutationQuotas, detector::onHeartbeat));
         detector.start();
         return new ControllerAdmission(
                         membership, listed || entry.settings.quorum().autoJoin())

@@ -55,7 +55,8 @@ public final class StaleOffsets implements Predicate<Map<String, ? extends @Null
         String format = source.getOrDefault("topic.name.format", "${table}").strip();
         String qualified = "main." + table;
         return Stream.iterate(qualified.indexOf('.'), dot -> dot >= 0, dot -> qualified.indexOf('.', dot + 1))
-                .map(dot -> format.replace("${schema}", qualified.substring(qualified.lastIndexOf('.', dot - 1) + 1, dot))
+                .map(dot -> format.replace(
+                                "${schema}", qualified.substring(qualified.lastIndexOf('.', dot - 1) + 1, dot))
                         .replace("${table}", qualified.substring(dot + 1)));
     }
 

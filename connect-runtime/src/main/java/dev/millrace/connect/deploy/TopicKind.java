@@ -50,7 +50,9 @@ public enum TopicKind {
     /** Returns the kind that a topic's own settings show; empty if they are the user's or the broker's. */
     public static Optional<TopicKind> of(Map<String, String> config) {
         Map<String, String> deciding = deciding(config);
-        return Arrays.stream(values()).filter(kind -> kind.config.equals(deciding)).findFirst();
+        return Arrays.stream(values())
+                .filter(kind -> kind.config.equals(deciding))
+                .findFirst();
     }
 
     /** Returns whether a topic's own settings leave its retention to the broker's defaults. */

@@ -13,7 +13,8 @@ final class ReferenceSearch {
     /** @throws ConfigException if the value has many starts of references that are none */
     static void requireQuick(String setting, @Nullable String value) {
         if (value != null && steps(value) > STEPS_MAX) {
-            throw new ConfigException(setting + " has too many ${ that start no reference: close each as ${provider:key}");
+            throw new ConfigException(
+                    setting + " has too many ${ that start no reference: close each as ${provider:key}");
         }
     }
 

@@ -2,12 +2,12 @@ package dev.millrace.connect.task;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
@@ -88,11 +88,16 @@ final class SinkOffsetReset {
             OffsetAndMetadata cut = outside instanceof LogTruncationException truncated
                     ? truncated.divergentOffsets().get(partition)
                     : null;
-            // A connector's own offset lies before the transaction markers and filtered records that its group has passed.
+            // A connector's own offset lies before the transaction markers and filtered records that its group has
+            // passed.
             long read = Math.max(position, offsets.committed(partition));
             Set<TopicPartition> one = Set.of(partition);
             long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
-            long next = cut != null ? cut.offset() : position < start && start <= read ? start : requireNonNull(byPolicy(one, outside).get(partition));
+            long next = cut != null
+                    ? cut.offset()
+                    : position < start && start <= read
+                            ? start
+                            : requireNonNull(byPolicy(one, outside).get(partition));
             if (next > read) {
                 STATUS.warn(
                         "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink read them; remove"

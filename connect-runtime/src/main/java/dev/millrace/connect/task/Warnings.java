@@ -74,7 +74,8 @@ public final class Warnings {
     public synchronized void endOutage(Collection<String> causes) {
         List<String> messages = causes.stream()
                 .map(cause -> cause.replaceFirst(" \\(\\w+\\)$", ""))
-                .flatMap(cause -> Stream.of(cause, cause.substring(cause.lastIndexOf(": ") + 1).strip()))
+                .flatMap(cause -> Stream.of(
+                        cause, cause.substring(cause.lastIndexOf(": ") + 1).strip()))
                 .filter(message -> message.length() >= MESSAGE_LENGTH_MIN)
                 .toList();
         boolean removed = originsByText

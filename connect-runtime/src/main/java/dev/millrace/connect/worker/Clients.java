@@ -318,7 +318,9 @@ public final class Clients {
     String sinkOffsetReset(Owner owner) {
         String name = ConsumerConfig.AUTO_OFFSET_RESET_CONFIG;
         String policy = String.valueOf(sinkConsumerSettings(owner).get(name)).strip();
-        Objects.requireNonNull(ConsumerConfig.configDef().configKeys().get(name)).validator.ensureValid(name, policy);
+        Objects.requireNonNull(ConsumerConfig.configDef().configKeys().get(name))
+                .validator
+                .ensureValid(name, policy);
         return policy;
     }
 

@@ -62,7 +62,11 @@ record JobFactory(
             throw e;
         }
         thread.onJobStarted(task);
-        return new WorkerJobTask(task, paused, catchUp(task, taskConfig, thread), thread.counters().vitals());
+        return new WorkerJobTask(
+                task,
+                paused,
+                catchUp(task, taskConfig, thread),
+                thread.counters().vitals());
     }
 
     private @Nullable JobCatchUp catchUp(AbstractJobTask task, Map<String, String> taskConfig, TaskThread thread) {

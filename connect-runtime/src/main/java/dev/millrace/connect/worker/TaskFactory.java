@@ -180,7 +180,8 @@ final class TaskFactory implements TaskThread.Parts {
         Producer<byte[], byte[]> producer = held(
                 held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
         PluginMetrics ofTask = pluginMetrics(thread, held);
-        TopicEnsurer topics = refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
+        TopicEnsurer topics =
+                refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
         if (queued) {
             settings = settings.with(
                     new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)

@@ -45,7 +45,8 @@ public record WorkerViews(ConnectWorker connect) {
     /** Returns the states and counts of the connectors and tasks on this worker, for monitoring. */
     public WorkerMetrics metrics() {
         RunningWorker worker = connect.worker();
-        return new LocalMetrics(worker.reconciler(), worker.group(), worker.storage().activities())
+        return new LocalMetrics(
+                        worker.reconciler(), worker.group(), worker.storage().activities())
                 .of(worker.storage().plan().image(), connect::type);
     }
 
@@ -61,7 +62,8 @@ public record WorkerViews(ConnectWorker connect) {
 
     private LocalProgress local() {
         RunningWorker worker = connect.worker();
-        return new LocalProgress(worker.reconciler().runs(), worker.reconciler()::ledger, worker.statuses(), worker.secrets()::hide);
+        return new LocalProgress(
+                worker.reconciler().runs(), worker.reconciler()::ledger, worker.statuses(), worker.secrets()::hide);
     }
 
     /**

@@ -20,8 +20,10 @@ class StaleOffsetsTest {
     void of_any_source_all_are_stale_without_a_topic_and_none_with_one() {
         Map<String, String> file = Map.of("file", "a.csv");
 
-        assertThat(new StaleOffsets(source("Files"), List.of("a"), Set.of()).test(file)).isTrue();
-        assertThat(new StaleOffsets(source("Files"), List.of("a", "b"), Set.of("a")).test(file)).isFalse();
+        assertThat(new StaleOffsets(source("Files"), List.of("a"), Set.of()).test(file))
+                .isTrue();
+        assertThat(new StaleOffsets(source("Files"), List.of("a", "b"), Set.of("a")).test(file))
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -41,7 +43,8 @@ class StaleOffsetsTest {
         Map<String, String> config = source("JdbcSourceConnector");
         config.put("topic.name.format", format);
 
-        assertThat(new StaleOffsets(config, List.of("shop.*"), Set.of(topic)).test(Map.of("table", table))).isEqualTo(stale);
+        assertThat(new StaleOffsets(config, List.of("shop.*"), Set.of(topic)).test(Map.of("table", table)))
+                .isEqualTo(stale);
     }
 
     @Test

@@ -34,7 +34,8 @@ class TopicKindTest {
 
         assertThat(kind.replaces(limited)).isFalse();
         assertThat(kind.replaces(Map.of("retention.ms", "1000"))).isFalse();
-        assertThat(kind.replaces(Map.of("retention.ms", Long.toString(Long.MAX_VALUE)))).isFalse();
+        assertThat(kind.replaces(Map.of("retention.ms", Long.toString(Long.MAX_VALUE))))
+                .isFalse();
     }
 
     @Test

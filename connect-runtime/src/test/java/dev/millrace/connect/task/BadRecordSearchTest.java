@@ -152,7 +152,16 @@ class BadRecordSearchTest {
                 SinkRecovery.Search.UNLESS_CONNECTOR_REPORTS, buffers, 3, () -> new Sink(kind), null, ReplayCheck.NONE);
         task = new WorkerSinkTask(
                 new SinkTaskSettings(
-                        ID, new Sink(kind), Map.of(), errors, counters, true, 10_000, recovery, TopicIdLookup.NONE, "earliest"),
+                        ID,
+                        new Sink(kind),
+                        Map.of(),
+                        errors,
+                        counters,
+                        true,
+                        10_000,
+                        recovery,
+                        TopicIdLookup.NONE,
+                        "earliest"),
                 consumer,
                 new Transformations<>(List.of()),
                 new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),

@@ -27,7 +27,8 @@ class SinkOffsetResetTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
-    private final SinkOffsets offsets = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
+    private final SinkOffsets offsets =
+            new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeEach

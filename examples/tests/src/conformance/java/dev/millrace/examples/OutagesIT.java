@@ -79,8 +79,9 @@ class OutagesIT {
     }
 
     private void deploy(Terminal terminal) throws IOException {
-        terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=http://"
-                + worker);
+        terminal.start(
+                "bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners=http://"
+                        + worker);
         Files.writeString(folder.resolve("prometheus.yml"), """
                 global: {scrape_interval: 1s, evaluation_interval: 1s}
                 rule_files: [package/config/monitoring/alerts.yml]

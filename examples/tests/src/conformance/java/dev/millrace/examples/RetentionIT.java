@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.File;
 import dev.millrace.testing.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,14 +123,16 @@ class RetentionIT {
         terminal.run("bin/millrace resume web-report");
 
         awaitRows("web.db", "SELECT count(*) || ' ' || sum(id) AS row FROM doubled", "101 10100");
-        server.awaitResult(() -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
+        server.awaitResult(
+                () -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
         terminal.run("bin/millrace restart web");
         assertThat(terminal.run("bin/millrace describe web")).doesNotContainIgnoringCase("lost");
     }
 
     @Test
     void a_late_job_gets_a_whole_table_and_a_deleted_topic_is_loaded_again() throws Exception {
-        Jdbi.create("jdbc:sqlite:" + folder.resolve("crm.db")).useHandle(handle -> handle.createScript("""
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("crm.db"))
+                .useHandle(handle -> handle.createScript("""
                 CREATE TABLE customers(id INTEGER PRIMARY KEY, country TEXT);
                 INSERT INTO customers VALUES (1, 'NO'), (2, 'NO'), (3, 'JP');
                 CREATE TABLE visits(page TEXT);
@@ -154,7 +156,8 @@ class RetentionIT {
 
         terminal.run("bin/millrace delete crm");
         admin.deleteTopics(List.of("crm.customers")).all().get();
-        Jdbi.create("jdbc:sqlite:" + folder.resolve("copy.db")).useHandle(handle -> handle.execute("DELETE FROM customers"));
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("copy.db"))
+                .useHandle(handle -> handle.execute("DELETE FROM customers"));
         assertThat(apply("crm.yaml")).contains("reset offsets of crm-crm: done", "reads customers again");
         awaitRows("copy.db", "SELECT count(*) AS row FROM customers", "3");
         awaitRows("copy.db", "SELECT count(*) AS row FROM visits", "2");
@@ -187,7 +190,9 @@ class RetentionIT {
         long read = offset("taps", OffsetSpec.latest());
         Files.writeString(folder.resolve("taps.csv"), clicks(5, 20), APPEND);
         await().until(() -> offset("taps", OffsetSpec.latest()) > read + 20);
-        admin.deleteRecords(Map.of(new TopicPartition("taps", 0), RecordsToDelete.beforeOffset(read + 7))).all().get();
+        admin.deleteRecords(Map.of(new TopicPartition("taps", 0), RecordsToDelete.beforeOffset(read + 7)))
+                .all()
+                .get();
         terminal.run("bin/millrace resume app-store");
         write("app.yaml", pipeline + "jobs: {late: {source: Taps/Twice.java}}\n");
         apply("app.yaml");
@@ -220,12 +225,20 @@ class RetentionIT {
 
     private static long offset(String topic, OffsetSpec which) throws Exception {
         var partition = new TopicPartition(topic, 0);
-        return admin.listOffsets(Map.of(partition, which)).partitionResult(partition).get().offset();
+        return admin.listOffsets(Map.of(partition, which))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     private static String setting(String topic, String name) throws Exception {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name).value();
+        return admin.describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get(name)
+                .value();
     }
 
     private static long bytesOf(String topic) {

@@ -87,7 +87,19 @@ public record Pipeline(
 
     public Pipeline withTopics(Map<String, Topic> others) {
         return new Pipeline(
-                name, directory, variables, finite, format, classPath, others, connectors, jobs, errors, show, places, shortForm);
+                name,
+                directory,
+                variables,
+                finite,
+                format,
+                classPath,
+                others,
+                connectors,
+                jobs,
+                errors,
+                show,
+                places,
+                shortForm);
     }
 
     /**

@@ -59,7 +59,9 @@ public final class Expiry implements AutoCloseable {
     /** Starts for a run, whose sinks and jobs may be in other processes. */
     public static Expiry start(ConnectWorker worker, Graph run) {
         return new Expiry(
-                worker, run.parts().stream().map(Part::input).filter(Objects::nonNull).toList(), RUN_DELAY_MS);
+                worker,
+                run.parts().stream().map(Part::input).filter(Objects::nonNull).toList(),
+                RUN_DELAY_MS);
     }
 
     private void tick() {
@@ -85,7 +87,8 @@ public final class Expiry implements AutoCloseable {
 
     private boolean isFirst(RunningWorker running) {
         List<String> workers = List.copyOf(running.workers());
-        return !workers.isEmpty() && Collections.min(workers).equals(worker.settings().workerId());
+        return !workers.isEmpty()
+                && Collections.min(workers).equals(worker.settings().workerId());
     }
 
     private void round(RunningWorker running) {

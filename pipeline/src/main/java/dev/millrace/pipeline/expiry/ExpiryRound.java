@@ -77,17 +77,18 @@ final class ExpiryRound {
 
     /** Returns the first offset to keep, for each partition that has records before it. */
     private Map<TopicPartition, Long> expired(Map<String, Long> retentionMs, long nowMs) {
-        List<TopicPartition> partitions = answers(admin.describeTopics(retentionMs.keySet()).topicNameValues())
-                .values()
-                .stream()
-                .flatMap(topic -> topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition())))
-                .toList();
+        List<TopicPartition> partitions =
+                answers(admin.describeTopics(retentionMs.keySet()).topicNameValues()).values().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .map(each -> new TopicPartition(topic.name(), each.partition())))
+                        .toList();
         Map<TopicPartition, Long> starts = offsets(partitions, partition -> OffsetSpec.earliest());
         // The ends come first: a record that arrives after them is not taken for an old one.
         Map<TopicPartition, Long> ends = offsets(partitions, partition -> OffsetSpec.latest());
         Map<TopicPartition, Long> young = offsets(
                 partitions,
-                partition -> OffsetSpec.forTimestamp(Math.max(0, nowMs - requireNonNull(retentionMs.get(partition.topic())))));
+                partition -> OffsetSpec.forTimestamp(
+                        Math.max(0, nowMs - requireNonNull(retentionMs.get(partition.topic())))));
         Map<TopicPartition, Long> old = new HashMap<>();
         young.forEach((partition, first) -> old.put(partition, first < 0 ? ends.getOrDefault(partition, 0L) : first));
         old.entrySet().removeIf(keep -> keep.getValue() <= starts.getOrDefault(keep.getKey(), Long.MAX_VALUE));
@@ -99,14 +100,14 @@ final class ExpiryRound {
         return old;
     }
 
-    private Map<TopicPartition, Long> offsets(List<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> which) {
+    private Map<TopicPartition, Long> offsets(
+            List<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> which) {
         var result = admin.listOffsets(
                 partitions.stream().collect(Collectors.toMap(partition -> partition, which)),
                 new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
         return answers(partitions.stream()
-                .collect(Collectors.toMap(
-                        partition -> partition,
-                        partition -> result.partitionResult(partition).thenApply(found -> found.offset()))));
+                .collect(Collectors.toMap(partition -> partition, partition -> result.partitionResult(partition)
+                        .thenApply(found -> found.offset()))));
     }
 
     private Readers readers() {

@@ -31,6 +31,7 @@ record Readers(Map<Subscriber, Map<TopicPartition, Long>> committed) {
 
     /** Only its commits show the topics of such a reader. Before the first one, it may need any. */
     private static boolean mayRead(Map<TopicPartition, Long> offsets, String topic) {
-        return offsets.isEmpty() || offsets.keySet().stream().anyMatch(read -> read.topic().equals(topic));
+        return offsets.isEmpty()
+                || offsets.keySet().stream().anyMatch(read -> read.topic().equals(topic));
     }
 }

@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.job.JobPulse;
-import java.util.stream.Stream;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.streams.ApplicationState;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the figures of a job's instance from its application. Any thread. */
@@ -48,7 +48,10 @@ final class JobMeter {
                 phase == Phase.PROCESSING ? lag(threads) : null,
                 threads.size(),
                 !threads.stream().allMatch(StreamThread::waitsForRecords),
-                Stream.concat(engine.stream().flatMap(started -> started.inputGaps().warnings().stream()), warnings(metrics, afterEnd).stream()).toList());
+                Stream.concat(
+                                engine.stream().flatMap(started -> started.inputGaps().warnings().stream()),
+                                warnings(metrics, afterEnd).stream())
+                        .toList());
     }
 
     JobPulse pulse() {
@@ -57,9 +60,19 @@ final class JobMeter {
         return new JobPulse(
                 application.engine().flatMap(Engine::retriedError).orElse(null),
                 application.metrics().commits(),
-                processes ? Objects.equals(lag(threads), 0L) : !application.missingInputTopics().isEmpty(),
-                processes ? threads.stream().mapToLong(StreamThread::polledAtMs).min().orElse(-1) : -1,
-                threads.stream().mapToLong(StreamThread::responses).reduce(Long::sum).orElse(-1));
+                processes
+                        ? Objects.equals(lag(threads), 0L)
+                        : !application.missingInputTopics().isEmpty(),
+                processes
+                        ? threads.stream()
+                                .mapToLong(StreamThread::polledAtMs)
+                                .min()
+                                .orElse(-1)
+                        : -1,
+                threads.stream()
+                        .mapToLong(StreamThread::responses)
+                        .reduce(Long::sum)
+                        .orElse(-1));
     }
 
     private static long dropped(Engine engine) {

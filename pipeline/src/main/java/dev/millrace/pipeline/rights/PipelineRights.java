@@ -13,8 +13,8 @@ import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.plan.TaskId;
-import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.task.ReplayRecords;
+import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -149,7 +149,8 @@ public final class PipelineRights {
         topics.forEach(written -> write(part, written));
         topics.stream()
                 .filter(written -> !written.isOne())
-                .forEach(family -> addRetention(family, ConnectorDefinition.withPrefix(TopicCreationRules.PREFIX + "default.", config)));
+                .forEach(family -> addRetention(
+                        family, ConnectorDefinition.withPrefix(TopicCreationRules.PREFIX + "default.", config)));
         if (config.containsKey(ConnectorDefinition.DLQ_TOPIC)
                 && config.getOrDefault("errors.tolerance", "").strip().equalsIgnoreCase("all")) {
             // A record that exceeds its topic's limits becomes a dead letter.

@@ -21,12 +21,14 @@ class ReadersTest {
 
     @Test
     void the_slowest_reader_decides() {
-        assertThat(new Readers(Map.of(NAMED, Map.of(CLICKS, 9L), PATTERN, Map.of(CLICKS, 4L))).needed(CLICKS)).isEqualTo(4);
+        assertThat(new Readers(Map.of(NAMED, Map.of(CLICKS, 9L), PATTERN, Map.of(CLICKS, 4L))).needed(CLICKS))
+                .isEqualTo(4);
     }
 
     @Test
     void a_reader_without_a_commit_needs_everything() {
-        assertThat(new Readers(Map.of(NAMED, Map.of(CLICKS, 9L), PATTERN, Map.of())).needed(CLICKS)).isZero();
+        assertThat(new Readers(Map.of(NAMED, Map.of(CLICKS, 9L), PATTERN, Map.of())).needed(CLICKS))
+                .isZero();
     }
 
     @Test

@@ -74,7 +74,10 @@ class PipelineRightsTest {
                 """);
 
         assertThat(lines(PipelineRights.ofParts(plan, WORKER)))
-                .contains("TOPIC in-* [WRITE, CREATE]", "TOPIC in-a [READ, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS]", "GROUP mine [READ]");
+                .contains(
+                        "TOPIC in-* [WRITE, CREATE]",
+                        "TOPIC in-a [READ, DELETE, DESCRIBE_CONFIGS, ALTER_CONFIGS]",
+                        "GROUP mine [READ]");
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.millrace.streams.plan;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.stream.Stream;
 import dev.millrace.streams.errors.TopologyException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A complete topology as data. Internal topics are named without the application's id; {@link InternalTopics} adds it.
@@ -103,12 +103,16 @@ public record TopologyPlan(
         Step step = node.step();
         List<PlanNode> next = List.of();
         if (step instanceof Step.Sink sink && repartitionTopics.containsKey(sink.topic())) {
-            next = nodes().filter(other -> other.step() instanceof Step.Source source && source.topics().contains(sink.topic()))
+            next = nodes().filter(other -> other.step() instanceof Step.Source source
+                            && source.topics().contains(sink.topic()))
                     .toList();
-        } else if (step instanceof Step.Source || step instanceof StreamStep.SelectKey || step instanceof StreamStep.DropNullKeys) {
+        } else if (step instanceof Step.Source
+                || step instanceof StreamStep.SelectKey
+                || step instanceof StreamStep.DropNullKeys) {
             next = nodes().filter(other -> other.parents().contains(node)).toList();
         }
-        return step instanceof TableStep.ToTable || (!next.isEmpty() && next.stream().allMatch(this::endsInTables));
+        return step instanceof TableStep.ToTable
+                || (!next.isEmpty() && next.stream().allMatch(this::endsInTables));
     }
 
     private Stream<PlanNode> nodes() {

@@ -23,7 +23,9 @@ public final class InputGaps {
     /** Notes the start of a partition that the application has never read. */
     public void onBeginning(TopicPartition partition, long start) {
         if (start > 0) {
-            beginnings.computeIfAbsent(partition.topic(), topic -> new ConcurrentSkipListMap<>()).put(partition.partition(), start);
+            beginnings
+                    .computeIfAbsent(partition.topic(), topic -> new ConcurrentSkipListMap<>())
+                    .put(partition.partition(), start);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.streams.runtime;
 
-import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.config.StateSettings;
 import dev.millrace.streams.disk.LocalState;
@@ -17,6 +16,7 @@ import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.DroppedRecords;
+import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.process.RecordCollector;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskBlueprint;

@@ -2,8 +2,8 @@ package dev.millrace.streams.runtime;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.process.InputGaps;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -63,7 +63,9 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
             if (invalid instanceof OffsetOutOfRangeException outside) {
                 gaps.onLost(
                         partition.topic(),
-                        next - requireNonNull(outside.offsetOutOfRangePartitions().get(partition)));
+                        next
+                                - requireNonNull(
+                                        outside.offsetOutOfRangePartitions().get(partition)));
             } else if (policy.equals("earliest")) {
                 gaps.onBeginning(partition, next);
             }

@@ -126,7 +126,8 @@ public final class StreamThread implements Runnable {
         this.admin = engine.clients.admin();
         this.transactionTimeout = engine.clients.transactionTimeout(engine.clock);
         this.changelogs = new ChangelogReader(engine, admin, engine.clients.restoreConsumer(number));
-        this.offsetReset = new OffsetReset(consumer, engine.clients::offsetReset, engine.frontEnd::wallClockMs, engine.counters().gaps);
+        this.offsetReset = new OffsetReset(
+                consumer, engine.clients::offsetReset, engine.frontEnd::wallClockMs, engine.counters().gaps);
         this.topics = new TopicCheck(
                 engine.settings.applicationId() + "-topic-check-" + number,
                 () -> new TopicSetup(engine, admin, () -> false).recheck(),

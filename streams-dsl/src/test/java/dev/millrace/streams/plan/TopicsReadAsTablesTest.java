@@ -15,11 +15,16 @@ class TopicsReadAsTablesTest {
         builder.table("plain").toStream().to("a");
         builder.table("by-key", Long.class, Row.class).toStream().to("b");
         builder.table("by-value", Row.class, Row::id).toStream().to("c");
-        builder.stream("counted", Row.class).groupBy((key, row) -> row.id()).count().toStream().to("d");
+        builder.stream("counted", Row.class)
+                .groupBy((key, row) -> row.id())
+                .count()
+                .toStream()
+                .to("d");
         var both = builder.stream("both", Long.class, Row.class);
         both.toTable().toStream().to("e");
         both.to("f");
 
-        assertThat(builder.build().plan().topicsReadAsTables()).containsExactlyInAnyOrder("plain", "by-key", "by-value");
+        assertThat(builder.build().plan().topicsReadAsTables())
+                .containsExactlyInAnyOrder("plain", "by-key", "by-value");
     }
 }

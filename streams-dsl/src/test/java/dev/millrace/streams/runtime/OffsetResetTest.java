@@ -3,8 +3,8 @@ package dev.millrace.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.streams.process.InputGaps;
 import dev.millrace.streams.errors.TopologyException;
+import dev.millrace.streams.process.InputGaps;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.LogTruncationException;

@@ -82,10 +82,14 @@ final class ManyPartitions {
     /** Checks that each partition has the record of each round. */
     void readAll() {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", servers,
-                "auto.offset.reset", "none",
-                "max.poll.records", 100_000,
-                "fetch.max.wait.ms", 10);
+                "bootstrap.servers",
+                servers,
+                "auto.offset.reset",
+                "none",
+                "max.poll.records",
+                100_000,
+                "fetch.max.wait.ms",
+                10);
         for (List<String> topics : parts) {
             try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 List<TopicPartition> partitions = partitionsOf(topics);

@@ -388,11 +388,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         memory.onRequestComplete(frame);
         ByteBuffer bytes = frame.nioBuffer();
         large.reserve(
-                        cost,
-                        reservation -> offLoop(() -> {
-                            Runnable next = decodeOffLoop(frame, bytes, reservation);
-                            onLoop(next, () -> drop(frame, reservation));
-                        }));
+                cost,
+                reservation -> offLoop(() -> {
+                    Runnable next = decodeOffLoop(frame, bytes, reservation);
+                    onLoop(next, () -> drop(frame, reservation));
+                }));
     }
 
     /** Returns the next step for the loop. */

@@ -48,7 +48,12 @@ final class Connections {
 
     private boolean draining;
 
-    Connections(RequestMemory requestMemory, LargeRequests largeRequests, ConnectionLimits limits, ClientQuotas quotas, FatalErrorHandler fatal) {
+    Connections(
+            RequestMemory requestMemory,
+            LargeRequests largeRequests,
+            ConnectionLimits limits,
+            ClientQuotas quotas,
+            FatalErrorHandler fatal) {
         this.requestMemory = requestMemory;
         this.fatal = fatal;
         this.largeRequests = largeRequests;

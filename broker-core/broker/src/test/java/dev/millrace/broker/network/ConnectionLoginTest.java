@@ -51,9 +51,10 @@ class ConnectionLoginTest {
     private EmbeddedChannel open() {
         ConnectionLimits limits = new ConnectionLimits(100, 100, Map.of(), 100, Map.of(), null);
         ClientQuotas quotas = new ClientQuotas(11, 1);
-        Connections all = new Connections(requestMemory, new LargeRequests(16 << 20, Runnable::run), limits, quotas, (owner, error) -> {
-            throw new AssertionError(error);
-        });
+        Connections all = new Connections(
+                requestMemory, new LargeRequests(16 << 20, Runnable::run), limits, quotas, (owner, error) -> {
+                    throw new AssertionError(error);
+                });
         all.logins().put("IN", logins);
         EmbeddedChannel opened = new EmbeddedChannel();
         opened.freezeTime();

@@ -86,8 +86,12 @@ class ConnectionTest {
     private final List<Throwable> fatal = new ArrayList<>();
     private final RequestMemory memory = new RequestMemory(MEMORY_BYTES_MAX);
     private final Queue<Runnable> offLoop = new ArrayDeque<>();
-    private final Connections connections =
-            new Connections(memory, new LargeRequests(16 << 20, offLoop::add), LIMITS, new ClientQuotas(11, 1), (owner, error) -> fatal.add(error));
+    private final Connections connections = new Connections(
+            memory,
+            new LargeRequests(16 << 20, offLoop::add),
+            LIMITS,
+            new ClientQuotas(11, 1),
+            (owner, error) -> fatal.add(error));
     private final ClientQuotas quotas = new ClientQuotas(11, 1);
     private final EmbeddedChannel channel = open();
     private final List<ByteBuf> sent = new ArrayList<>();

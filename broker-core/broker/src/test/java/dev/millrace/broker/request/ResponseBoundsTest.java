@@ -90,11 +90,20 @@ class ResponseBoundsTest {
                 .setName("t")
                 .setPartitionIndexes(Collections.nCopies(10, 0));
 
-        assertThat(broker.send(new DescribeConfigsRequestData().setResources(List.of(topic, topic)), DescribeConfigsResponse.class).errorCounts())
+        assertThat(broker.send(
+                                new DescribeConfigsRequestData().setResources(List.of(topic, topic)),
+                                DescribeConfigsResponse.class)
+                        .errorCounts())
                 .containsOnlyKeys(Errors.NONE);
-        assertThat(broker.send(new DescribeConfigsRequestData().setResources(Collections.nCopies(10, topic)), DescribeConfigsResponse.class).errorCounts())
+        assertThat(broker.send(
+                                new DescribeConfigsRequestData().setResources(Collections.nCopies(10, topic)),
+                                DescribeConfigsResponse.class)
+                        .errorCounts())
                 .containsOnlyKeys(Errors.INVALID_REQUEST);
-        assertThat(broker.send(new DescribeProducersRequestData().setTopics(List.of(partitions)), DescribeProducersResponse.class).errorCounts())
+        assertThat(broker.send(
+                                new DescribeProducersRequestData().setTopics(List.of(partitions)),
+                                DescribeProducersResponse.class)
+                        .errorCounts())
                 .containsOnlyKeys(Errors.INVALID_REQUEST);
     }
 }

@@ -111,7 +111,8 @@ public final class DecodingCost {
         int count = type instanceof CompactArrayOf ? ByteUtils.readUnsignedVarint(in) - 1 : in.getInt();
         chargeEntries(count, in, outerTextBytes);
         Type element = type.arrayElementType().orElseThrow();
-        KeyCollisions keys = keyUse != KeyUse.NONE && count > KeyCollisions.HARMLESS_MAX ? new KeyCollisions(count, keyUse) : null;
+        KeyCollisions keys =
+                keyUse != KeyUse.NONE && count > KeyCollisions.HARMLESS_MAX ? new KeyCollisions(count, keyUse) : null;
         for (int i = 0; i < count; i++) {
             value(element, in, outerTextBytes, keys);
             if (keys != null) {
@@ -121,7 +122,8 @@ public final class DecodingCost {
         if (keys != null) {
             probes += keys.probes();
             if (probes > KeyCollisions.PROBES_MAX) {
-                throw new InvalidRequestException("its lists have too many keys that are equal or collide: name each once, and send smaller requests");
+                throw new InvalidRequestException(
+                        "its lists have too many keys that are equal or collide: name each once, and send smaller requests");
             }
         }
     }

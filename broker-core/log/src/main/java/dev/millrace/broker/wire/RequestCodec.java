@@ -58,8 +58,9 @@ public final class RequestCodec {
         }
         int structuredBytes = frame.remaining() - cost.recordBytes();
         if (structuredBytes > structuredBytesMax) {
-            throw new InvalidRequestException(key + " has " + structuredBytes + " bytes besides records, but the limit is "
-                    + structuredBytesMax + ": send smaller requests, or raise the heap");
+            throw new InvalidRequestException(
+                    key + " has " + structuredBytes + " bytes besides records, but the limit is " + structuredBytesMax
+                            + ": send smaller requests, or raise the heap");
         }
         return cost.heapBytes() + forwardedBytes;
     }

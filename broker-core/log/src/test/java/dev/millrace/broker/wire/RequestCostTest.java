@@ -109,20 +109,23 @@ class RequestCostTest {
 
     @Test
     void refuses_names_that_are_equal_or_collide() {
-        assertRefused(new DescribeGroupsRequestData().setGroups(Collections.nCopies(10_000, "g")), 5, "equal or collide");
-        List<String> colliding = listOf(
-                10_000,
-                index -> Integer.toBinaryString(1 << 14 | index).replace("0", "Aa").replace("1", "BB"));
+        assertRefused(
+                new DescribeGroupsRequestData().setGroups(Collections.nCopies(10_000, "g")), 5, "equal or collide");
+        List<String> colliding = listOf(10_000, index -> Integer.toBinaryString(1 << 14 | index)
+                .replace("0", "Aa")
+                .replace("1", "BB"));
         assertRefused(new DescribeGroupsRequestData().setGroups(colliding), 5, "equal or collide");
     }
 
     @Test
     void refuses_fewer_equal_names_where_a_table_of_Kafka_holds_them() {
         var join = new JoinGroupRequestData().setProtocols(new JoinGroupRequestProtocolCollection(2_000));
-        IntStream.range(0, 2_000).forEach(index -> join.protocols().add(new JoinGroupRequestProtocol().setName("range")));
+        IntStream.range(0, 2_000)
+                .forEach(index -> join.protocols().add(new JoinGroupRequestProtocol().setName("range")));
 
         assertRefused(join, 9, "equal or collide");
-        assertThat(cost(new DescribeGroupsRequestData().setGroups(Collections.nCopies(2_000, "g")), 5)).isPositive();
+        assertThat(cost(new DescribeGroupsRequestData().setGroups(Collections.nCopies(2_000, "g")), 5))
+                .isPositive();
     }
 
     @Test
@@ -134,10 +137,12 @@ class RequestCostTest {
                 .setTopicId(new Uuid(1, index))
                 .setPartitions(partition)));
         var byName = new MetadataRequestData()
-                .setTopics(listOf(count, index -> new MetadataRequestData.MetadataRequestTopic().setName(name.apply(index))));
-        var byId = new MetadataRequestData().setTopics(listOf(count, index -> new MetadataRequestData.MetadataRequestTopic()
-                .setName(null)
-                .setTopicId(new Uuid(1, 7919L * index))));
+                .setTopics(listOf(
+                        count, index -> new MetadataRequestData.MetadataRequestTopic().setName(name.apply(index))));
+        var byId = new MetadataRequestData()
+                .setTopics(listOf(count, index -> new MetadataRequestData.MetadataRequestTopic()
+                        .setName(null)
+                        .setTopicId(new Uuid(1, 7919L * index))));
 
         assertThat(List.of(
                         cost(fetch, 17),

@@ -38,7 +38,19 @@ public record Activity(
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
     public static final Activity NONE = new Activity(
-            RunState.UNASSIGNED, -1, Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), null, List.of(), null, null);
+            RunState.UNASSIGNED,
+            -1,
+            Flow.NONE,
+            0,
+            null,
+            null,
+            List.of(),
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            null,
+            null);
 
     private static final long RATE_AGE_MS_MAX = 10_000;
 

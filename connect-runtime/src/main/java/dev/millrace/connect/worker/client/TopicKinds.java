@@ -84,8 +84,8 @@ public final class TopicKinds implements AutoCloseable {
         List<ConfigEntry.ConfigSynonym> layers = retention == null ? List.of() : retention.synonyms();
         return new Settings(
                 config.entries().stream()
-                        .filter(entry ->
-                                entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && entry.value() != null)
+                        .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                                && entry.value() != null)
                         .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
                 layers.stream()
                         .filter(layer -> BROKER_RETENTION.containsKey(layer.name()) && layer.value() != null)
@@ -115,7 +115,8 @@ public final class TopicKinds implements AutoCloseable {
                 consumer.seek(partition, from);
                 TopicScan.read(consumer, one, record -> {
                     keys.some |= record.key() != null;
-                    keys.lacking |= record.key() == null && record.value() != null; // An empty table has a record without both.
+                    keys.lacking |=
+                            record.key() == null && record.value() != null; // An empty table has a record without both.
                     return record.offset() < from + SAMPLE;
                 });
             }

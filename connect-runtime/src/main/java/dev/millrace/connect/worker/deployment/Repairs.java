@@ -59,7 +59,8 @@ final class Repairs implements Repair.Finder {
             return List.of();
         }
         Set<String> existing = new TreeSet<>(Futures.get(admin.listTopics().names(), "list topics"));
-        existing.removeIf(topic -> !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
+        existing.removeIf(topic ->
+                !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
         Map<String, TopicKinds.Settings> settings = kinds.settings(
                 existing,
                 (topic, e) -> problems.accept(Problem.warning(
@@ -67,14 +68,14 @@ final class Repairs implements Repair.Finder {
         List<Repair> repairs = new ArrayList<>();
         for (Step step : steps) {
             writers.stream()
-                    .filter(wanted -> wanted.name().equals(step.connector()) && !step.change().job())
+                    .filter(wanted -> wanted.name().equals(step.connector())
+                            && !step.change().job())
                     .flatMap(source -> reload(step, source.claims(), existing, settings, problems).stream())
                     .forEach(repairs::add);
         }
-        new TreeMap<>(settings)
-                .forEach((topic, present) -> wantedKind(topic, writers)
-                        .filter(kind -> kind.replaces(present.own()))
-                        .ifPresent(kind -> repairs.add(change(topic, resolved(topic, kind, problems)))));
+        new TreeMap<>(settings).forEach((topic, present) -> wantedKind(topic, writers)
+                .filter(kind -> kind.replaces(present.own()))
+                .ifPresent(kind -> repairs.add(change(topic, resolved(topic, kind, problems)))));
         return repairs;
     }
 
@@ -91,8 +92,8 @@ final class Repairs implements Repair.Finder {
         return writerOf(topic, writers)
                 .map(ApplyRequest.Wanted::config)
                 .filter(TopicCreationRules::isUsedBy)
-                .flatMap(source -> TopicKind.of(
-                        Objects.requireNonNullElse(TopicCreationRules.of(source).topic(topic).configs(), Map.of())));
+                .flatMap(source -> TopicKind.of(Objects.requireNonNullElse(
+                        TopicCreationRules.of(source).topic(topic).configs(), Map.of())));
     }
 
     private TopicKind resolved(String topic, TopicKind kind, Consumer<Problem> problems) {
@@ -116,17 +117,20 @@ final class Repairs implements Repair.Finder {
             Set<String> existing,
             Map<String, TopicKinds.Settings> settings,
             Consumer<Problem> problems) {
-        Set<String> established =
-                existing.stream().filter(topic -> ClaimRules.covers(claims, topic)).collect(Collectors.toSet());
+        Set<String> established = existing.stream()
+                .filter(topic -> ClaimRules.covers(claims, topic))
+                .collect(Collectors.toSet());
         // A client that asks for a deleted topic has the broker create it again, with the defaults.
         Set<String> withDefaults = established.stream()
-                .filter(topic -> settings.containsKey(topic) && TopicKind.isOpenIn(settings.get(topic).own()))
+                .filter(topic -> settings.containsKey(topic)
+                        && TopicKind.isOpenIn(settings.get(topic).own()))
                 .collect(Collectors.toSet());
         if (!withDefaults.isEmpty()) {
             established.removeAll(new DeclaredTopics(admin).neverWritten(withDefaults));
         }
         Map<String, String> config = Objects.requireNonNull(source.after()).config();
-        var reload = new SourceReload(worker, source.connector(), config, new StaleOffsets(config, claims, established));
+        var reload =
+                new SourceReload(worker, source.connector(), config, new StaleOffsets(config, claims, established));
         List<String> tables = reload.partitions().stream()
                 .map(partition -> String.valueOf(partition.getOrDefault("table", partition.get("shard"))))
                 .distinct()

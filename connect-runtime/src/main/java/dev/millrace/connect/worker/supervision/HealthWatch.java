@@ -88,7 +88,8 @@ final class HealthWatch {
 
     /** The wait of the part's own thread comes first: it makes the other threads wait too. */
     private static Standstill standstill(PluginThread thread, long nowMs) {
-        return Objects.requireNonNullElse(ownWait(thread, nowMs), thread.vitals().standstill(nowMs));
+        return Objects.requireNonNullElse(
+                ownWait(thread, nowMs), thread.vitals().standstill(nowMs));
     }
 
     private static @Nullable Standstill ownWait(PluginThread thread, long nowMs) {

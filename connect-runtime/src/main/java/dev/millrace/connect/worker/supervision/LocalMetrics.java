@@ -49,7 +49,8 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
                         new WorkerMetrics.Connector(plan.name(), type, className, thread.version(), thread.state()));
             }
         }
-        return new WorkerMetrics(group.isRebalancing(), group.generation(), connectors, tasks, restarts, troubles(image));
+        return new WorkerMetrics(
+                group.isRebalancing(), group.generation(), connectors, tasks, restarts, troubles(image));
     }
 
     private Map<String, Trouble> troubles(PlanImage image) {

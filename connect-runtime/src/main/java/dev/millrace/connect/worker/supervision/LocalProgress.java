@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of the connectors and tasks that run on this worker. */
 public record LocalProgress(
-        Map<WorkId, Supervisor> runs, Function<String, ConnectorLedger> ledgers, StatusView statuses, UnaryOperator<String> hideSecrets) {
+        Map<WorkId, Supervisor> runs,
+        Function<String, ConnectorLedger> ledgers,
+        StatusView statuses,
+        UnaryOperator<String> hideSecrets) {
 
     public WorkerProgress of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
         List<WorkerProgress.Connector> connectors = new ArrayList<>();

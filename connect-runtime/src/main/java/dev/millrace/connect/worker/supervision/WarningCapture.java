@@ -30,8 +30,7 @@ public final class WarningCapture extends Handler {
             "dev.millrace.connect.task.",
             "dev.millrace.connect.worker.");
 
-    private static final InheritableThreadLocal<@Nullable Owner> OWNER =
-            new InheritableThreadLocal<>();
+    private static final InheritableThreadLocal<@Nullable Owner> OWNER = new InheritableThreadLocal<>();
 
     /** Receives the warnings of a thread. Must not block. */
     public interface Owner {

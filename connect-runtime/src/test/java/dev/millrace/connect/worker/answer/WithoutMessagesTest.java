@@ -64,8 +64,8 @@ class WithoutMessagesTest {
                 null);
         var part = new StatusDetails.Part(0, RunState.FAILED, "w:1", null, activity);
 
-        StatusDetails shown =
-                WithoutMessages.of(new StatusDetails("sink", ConnectorType.SINK, true, part, List.of(part), null, trouble));
+        StatusDetails shown = WithoutMessages.of(
+                new StatusDetails("sink", ConnectorType.SINK, true, part, List.of(part), null, trouble));
 
         assertThat(shown.toString()).doesNotContain(RECORD);
         assertThat(shown.records()).isEqualTo(77);

@@ -67,7 +67,12 @@ public final class ElasticsearchSinkTask extends SinkTask {
                 new ChangeMaker(config.documentRules()),
                 refusals,
                 new Refusals(context.errantRecordReporter(), config.invalid()),
-                new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, refusals, Contact.shownIn(() -> context.pluginMetrics())),
+                new BulkWriter(
+                        Cluster.typed(client),
+                        new Indexes(rest, config, warnings),
+                        config,
+                        refusals,
+                        Contact.shownIn(() -> context.pluginMetrics())),
                 new DeliveredOffsets(config, refusals, warnings));
     }
 

@@ -58,7 +58,11 @@ public final class ElasticsearchSourceTask extends SourceTask {
                 .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
         ReadingThread reading = new ReadingThread(
-                config.connector() + "-read", readers, config.connection().retries(), warnings, Contact.shownIn(() -> context.pluginMetrics()));
+                config.connector() + "-read",
+                readers,
+                config.connection().retries(),
+                warnings,
+                Contact.shownIn(() -> context.pluginMetrics()));
         running = new Running(rest, reading, context.transactionContext());
         registerMetric(reading);
         reading.start();

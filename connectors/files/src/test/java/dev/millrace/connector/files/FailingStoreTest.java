@@ -80,7 +80,8 @@ class FailingStoreTest {
                 assertThatThrownBy(() -> sink.put(Worker.records(List.of(Map.of("id", 1)))))
                         .isInstanceOf(RetriableException.class)
                         .hasMessageContainingAll("s3://absent", "the store answers 502");
-                assertThatThrownBy(source::poll).isInstanceOf(RetriableException.class)
+                assertThatThrownBy(source::poll)
+                        .isInstanceOf(RetriableException.class)
                         .hasMessageContainingAll("s3://absent", "the store answers 502");
             }
         } finally {

@@ -28,7 +28,8 @@ class IdleTransactionTest {
     @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB"})
     void the_successor_writes_and_the_lost_worker_commits_nothing(TestDatabase kind) {
         try (TestSink sink = TestSink.on(kind);
-                Database lost = Database.connect(new JdbcSinkConfig(sink.settings()).connection(), 500, new Contact())) {
+                Database lost =
+                        Database.connect(new JdbcSinkConfig(sink.settings()).connection(), 500, new Contact())) {
             JdbcSinkTask successor = start(sink, kind, 500);
             var written = new AtomicBoolean();
 

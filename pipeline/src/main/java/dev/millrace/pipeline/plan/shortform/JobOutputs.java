@@ -18,8 +18,12 @@ final class JobOutputs {
     JobOutputs(Collection<JobTopics> jobs) {
         for (JobTopics job : jobs) {
             job.outputKeys()
-                    .forEach((topic, own) ->
-                            keys.merge(topic, own, (one, other) -> one == other ? one : one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN));
+                    .forEach((topic, own) -> keys.merge(
+                            topic,
+                            own,
+                            (one, other) -> one == other
+                                    ? one
+                                    : one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN));
         }
     }
 

@@ -42,9 +42,10 @@ final class Retention {
     void addJobs(Collection<JobTopics> jobs, boolean finite) {
         for (JobTopics job : jobs) {
             tablesOfJobs.addAll(job.readAsTables());
-            readersOfEachRecord.add(topics ->
-                    job.inputs().stream().anyMatch(input -> topics.includes(input) && !job.readAsTables().contains(input))
-                            || job.inputPatterns().stream().anyMatch(topics::meets));
+            readersOfEachRecord.add(topics -> job.inputs().stream()
+                            .anyMatch(input -> topics.includes(input)
+                                    && !job.readAsTables().contains(input))
+                    || job.inputPatterns().stream().anyMatch(topics::meets));
             job.outputs().forEach(name -> {
                 Topics topic = Topics.one(name);
                 written.add(new Written(topic, () -> switch (job.outputKeys().getOrDefault(name, OutputKeys.GIVEN)) {
@@ -114,7 +115,8 @@ final class Retention {
         if (readAgain.contains(name)) {
             return Optional.of(TopicKind.TABLE);
         }
-        return kindOf(topics -> topics.isOne() && topics.includes(name)).or(() -> kindOf(topics -> topics.includes(name)));
+        return kindOf(topics -> topics.isOne() && topics.includes(name))
+                .or(() -> kindOf(topics -> topics.includes(name)));
     }
 
     private Optional<TopicKind> kindOf(Predicate<Topics> selected) {

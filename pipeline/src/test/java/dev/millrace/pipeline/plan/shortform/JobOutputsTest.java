@@ -53,6 +53,8 @@ class JobOutputsTest {
 
     @Test
     void results_of_a_finite_pipeline_do_not_expire_by_their_event_time() throws IOException {
-        assertThat(withSink("path: out/").topics().get("rich-orders").config()).isEqualTo(TopicKind.ARCHIVE.config()).containsEntry("retention.ms", "-1");
+        assertThat(withSink("path: out/").topics().get("rich-orders").config())
+                .isEqualTo(TopicKind.ARCHIVE.config())
+                .containsEntry("retention.ms", "-1");
     }
 }

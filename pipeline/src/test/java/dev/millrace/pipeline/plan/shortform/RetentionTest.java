@@ -21,12 +21,14 @@ class RetentionTest {
     Path folder;
 
     private TopicKind kind(String topic, String yaml) throws IOException {
-        return TopicKind.of(Expansion.of(folder, yaml).topics().get(topic).config()).orElse(null);
+        return TopicKind.of(Expansion.of(folder, yaml).topics().get(topic).config())
+                .orElse(null);
     }
 
     private TopicKind createdBy(String source, String yaml) throws IOException {
         Pipeline pipeline = Expansion.of(folder, yaml);
-        return TopicKind.of(ConnectorDefinition.withPrefix("topic.creation.default.", pipeline.connectors().get(source)))
+        return TopicKind.of(ConnectorDefinition.withPrefix(
+                        "topic.creation.default.", pipeline.connectors().get(source)))
                 .orElse(null);
     }
 
@@ -46,12 +48,15 @@ class RetentionTest {
             """)
     void the_kind_of_a_source_topic_follows_from_its_keys_and_its_readers(String source, String reader, TopicKind kind)
             throws IOException {
-        assertThat(kind("orders", "sources: {orders: {%s}}\n%s".formatted(source, reader))).isEqualTo(kind);
+        assertThat(kind("orders", "sources: {orders: {%s}}\n%s".formatted(source, reader)))
+                .isEqualTo(kind);
     }
 
     @Test
     void the_tables_of_a_database_wait_for_their_keys() throws IOException {
-        assertThat(kind("shop.a", "sources: {shop: {url: 'jdbc:sqlite:a.db', tables: [a]}}\nsinks: {out: {path: out/}}"))
+        assertThat(kind(
+                        "shop.a",
+                        "sources: {shop: {url: 'jdbc:sqlite:a.db', tables: [a]}}\nsinks: {out: {path: out/}}"))
                 .isEqualTo(TopicKind.ROWS);
         assertThat(createdBy("job-shop", "sources: {shop: {url: 'jdbc:sqlite:a.db'}}\n" + TO_DATABASE))
                 .isEqualTo(TopicKind.ROWS);
@@ -99,9 +104,13 @@ class RetentionTest {
     void the_retention_in_the_file_stays_and_other_settings_leave_the_kind_open() throws IOException {
         String source = "sources: {a: {path: a.csv, key: id}}\n";
 
-        assertThat(Expansion.of(folder, source + "topics: {a: {config: {retention.ms: 5}}}").topics().get("a").config())
+        assertThat(Expansion.of(folder, source + "topics: {a: {config: {retention.ms: 5}}}")
+                        .topics()
+                        .get("a")
+                        .config())
                 .isEqualTo(Map.of("retention.ms", "5"));
-        assertThat(kind("a", source + "topics: {a: {partitions: 2, config: {segment.ms: 5}}}")).isEqualTo(TopicKind.TABLE);
+        assertThat(kind("a", source + "topics: {a: {partitions: 2, config: {segment.ms: 5}}}"))
+                .isEqualTo(TopicKind.TABLE);
     }
 
     @Test

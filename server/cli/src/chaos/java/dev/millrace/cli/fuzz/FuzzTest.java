@@ -41,7 +41,8 @@ class FuzzTest {
         System.out.println("seed " + SEED + ", folder " + folder);
         try (FuzzedNode node = new FuzzedNode(folder, !STANDALONE)) {
             Uuid topicId = node.prepare();
-            await().ignoreExceptionsInstanceOf(IOException.class).until(() -> HttpFuzzer.get(node, "/connectors") != null);
+            await().ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> HttpFuzzer.get(node, "/connectors") != null);
             Map<Answers, Fuzzer> clients = new LinkedHashMap<>();
             try (SoundClient sound = new SoundClient(node)) {
                 sound.step(new Answers("the sound client's start"));

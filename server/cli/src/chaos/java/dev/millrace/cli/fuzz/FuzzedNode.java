@@ -103,7 +103,10 @@ final class FuzzedNode implements AutoCloseable {
         login().forEach((name, value) -> settings.add("connect." + name + "=" + value));
         Files.write(folder.resolve("server.properties"), settings);
         output = folder.resolve("output.txt");
-        process = launch(folder).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        process = launch(folder)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     private static String users() {

@@ -26,7 +26,10 @@ final class HttpBodies {
             Map.entry("/mode", List.of("{'mode':$T}")),
             Map.entry("/connectors", List.of("{'name':$T,'config':$M}", "{'offsets':[{'partition':$M,'offset':$V}]}")),
             Map.entry("/replay", List.of("{'ids':$L,'limit':$N}")),
-            Map.entry("/apply", List.of("{'deployment':$T,'connectors':[{'name':$T,'config':$M,'claims':$L}],'topics':[],'flags':[]}")),
+            Map.entry(
+                    "/apply",
+                    List.of(
+                            "{'deployment':$T,'connectors':[{'name':$T,'config':$M,'claims':$L}],'topics':[],'flags':[]}")),
             Map.entry("/delete", List.of("{'connectors':$L,'deployments':$L,'dryRun':true}")),
             Map.entry("/rollback", List.of("{'revision':$N}")),
             Map.entry("/code", List.of("{'digests':$L}", "{'digest':$T,'sizeBytes':$N}")),
@@ -34,9 +37,16 @@ final class HttpBodies {
             Map.entry("/layout", List.of("$G")),
             Map.entry("/reset", List.of("{'to':$T,'shift':$T,'topics':$L,'partitions':[$N],'dryRun':true}")),
             Map.entry("/offsets", List.of("{'name':$T,'document':$J,'change':$N,'topics':$L}")),
-            Map.entry("/search", List.of("{'filter':$T,'limit':$N}", "{'key':$T,'offset':$N}", "{'cursor':$T}", "{'since':$T}")),
+            Map.entry(
+                    "/search",
+                    List.of("{'filter':$T,'limit':$N}", "{'key':$T,'offset':$N}", "{'cursor':$T}", "{'since':$T}")),
             Map.entry("/records", List.of("{'value':{'format':'json','text':$J},'partition':$N,'timestamp':$N}")),
-            Map.entry("/topics", List.of("{'name':$W,'partitions':$N,'settings':$M}", "{'partitions':$N}", "{'set':$M,'unset':$L}"))));
+            Map.entry(
+                    "/topics",
+                    List.of(
+                            "{'name':$W,'partitions':$N,'settings':$M}",
+                            "{'partitions':$N}",
+                            "{'set':$M,'unset':$L}"))));
 
     private static final Pattern HOLE = Pattern.compile("\\$[A-Z]");
 
@@ -94,7 +104,9 @@ final class HttpBodies {
             case 1 -> draw.expression();
             case 2 -> number();
             case 3 -> "(".repeat(bytes / 2) + "a" + ")".repeat(bytes / 2);
-            case 4 -> draw.oneOf(List.of("not ", "a and ", "- ", "a.", "{a: ", "&a [*a,", "${", "\\")).repeat(bytes / 6);
+            case 4 ->
+                draw.oneOf(List.of("not ", "a and ", "- ", "a.", "{a: ", "&a [*a,", "${", "\\"))
+                        .repeat(bytes / 6);
             default -> word();
         };
     }

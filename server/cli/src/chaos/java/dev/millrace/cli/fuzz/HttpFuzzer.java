@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.server.http.RouteList;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -16,7 +17,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.io.OutputStream;
 
 /** Calls the routes that the node lists, with extreme paths, queries, headers and {@link HttpBodies}, as each user. */
 final class HttpFuzzer implements Fuzzer {
@@ -24,13 +24,45 @@ final class HttpFuzzer implements Fuzzer {
     private static final Pattern PARAMETER = Pattern.compile("\\{[^}]*}");
 
     private static final List<String> QUERY_NAMES = List.of(
-            "all", "connector", "deleted", "expand", "format", "from", "id", "index", "key", "limit", "normalize",
-            "offset", "page", "partition", "permanent", "plugin", "q", "sort", "store", "tail", "timeMs", "to", "type",
+            "all",
+            "connector",
+            "deleted",
+            "expand",
+            "format",
+            "from",
+            "id",
+            "index",
+            "key",
+            "limit",
+            "normalize",
+            "offset",
+            "page",
+            "partition",
+            "permanent",
+            "plugin",
+            "q",
+            "sort",
+            "store",
+            "tail",
+            "timeMs",
+            "to",
+            "type",
             "version");
 
     private static final List<String> HEADER_NAMES = List.of(
-            "Accept", "Accept-Encoding", "Accept-Language", "Authorization", "Content-Encoding", "Content-Type", "Cookie",
-            "Expect", "If-None-Match", "Origin", "Range", "Referer", "X-Forwarded-For");
+            "Accept",
+            "Accept-Encoding",
+            "Accept-Language",
+            "Authorization",
+            "Content-Encoding",
+            "Content-Type",
+            "Cookie",
+            "Expect",
+            "If-None-Match",
+            "Origin",
+            "Range",
+            "Referer",
+            "X-Forwarded-For");
 
     private final FuzzedNode node;
     private final Extremes draw;
@@ -46,7 +78,8 @@ final class HttpFuzzer implements Fuzzer {
         this.routes = List.of(new ObjectMapper().readValue(get(node, "/admin/routes"), RouteList.Entry[].class));
         this.routesWithBody = routes.stream().filter(HttpFuzzer::hasBody).toList();
         // The first layout loads a library for seconds, whatever its graph. A browser's first page starts that earlier.
-        byte[] graph = utf8("{\"nodes\":[{\"width\":1,\"height\":1},{\"width\":1,\"height\":1}],\"edges\":[{\"from\":0,\"to\":1}]}");
+        byte[] graph = utf8(
+                "{\"nodes\":[{\"width\":1,\"height\":1},{\"width\":1,\"height\":1}],\"edges\":[{\"from\":0,\"to\":1}]}");
         exchange(head("POST /console/api/layout", headers(FuzzedNode.ROOT), graph), graph);
     }
 
@@ -100,12 +133,17 @@ final class HttpFuzzer implements Fuzzer {
     }
 
     private static byte[] head(String request, String headers, byte[] body) {
-        return utf8(request + " HTTP/1.1\r\n" + headers + "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n\r\n");
+        return utf8(request + " HTTP/1.1\r\n" + headers + "Content-Type: application/json\r\nContent-Length: "
+                + body.length + "\r\n\r\n");
     }
 
     private String path(RouteList.Entry route) {
         String path = PARAMETER.matcher(route.path()).replaceAll(parameter -> Matcher.quoteReplacement(value()));
-        return draw.oneIn(30) ? path + draw.oneOf(List.of("/", "/a", ";a=b", "%", "%00", "%2F")).repeat(draw.size(30_000)) : path;
+        return draw.oneIn(30)
+                ? path
+                        + draw.oneOf(List.of("/", "/a", ";a=b", "%", "%00", "%2F"))
+                                .repeat(draw.size(30_000))
+                : path;
     }
 
     private String query() {

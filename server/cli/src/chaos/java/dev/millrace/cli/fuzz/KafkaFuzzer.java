@@ -59,18 +59,26 @@ final class KafkaFuzzer implements Fuzzer {
         byte[] secret = ("\0" + user + "\0" + FuzzedNode.PASSWORD).getBytes(StandardCharsets.UTF_8);
         byte[] token = framed(
                 new SaslAuthenticateRequest(new SaslAuthenticateRequestData().setAuthBytes(secret), (short) 2), 0);
-        return ByteBuffer.allocate(HANDSHAKE.length + token.length).put(HANDSHAKE).put(token).array();
+        return ByteBuffer.allocate(HANDSHAKE.length + token.length)
+                .put(HANDSHAKE)
+                .put(token)
+                .array();
     }
 
     @Override
     public void step(Answers answers) throws IOException {
         String user = draw.oneOf(List.of(
-                "", FuzzedNode.WITHOUT_RIGHTS, FuzzedNode.WITHOUT_RIGHTS, FuzzedNode.WITH_RIGHTS, FuzzedNode.WITH_RIGHTS));
+                "",
+                FuzzedNode.WITHOUT_RIGHTS,
+                FuzzedNode.WITHOUT_RIGHTS,
+                FuzzedNode.WITH_RIGHTS,
+                FuzzedNode.WITH_RIGHTS));
         int port = draw.oneIn(4) ? draw.oneOf(node.kafkaPorts) : node.brokerPort;
         KafkaRequests.Request request = (user.equals(FuzzedNode.WITH_RIGHTS) ? wellFormed : any).next();
         if (draw.oneIn(100)) {
             Fuzzer.closeAll(crowd);
-            // Without its last byte, a request stays in memory. Complete ones all have to be processed, so they are fewer.
+            // Without its last byte, a request stays in memory. Complete ones all have to be processed, so they are
+            // fewer.
             boolean complete = draw.oneIn(2);
             int count = draw.size(complete ? 8 : Math.min(100, CROWD_BYTES_MAX / request.frame().length));
             byte[] sent = Arrays.copyOf(request.frame(), request.frame().length - (complete ? 0 : 1));

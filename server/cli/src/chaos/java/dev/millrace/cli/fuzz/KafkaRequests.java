@@ -92,10 +92,16 @@ final class KafkaRequests {
     }
 
     private short request(ApiKeys key, int entries) {
-        short version = (short) (key.latestVersion() - draw.below(Math.max(1, key.latestVersion() - key.oldestVersion() + 1)));
+        short version =
+                (short) (key.latestVersion() - draw.below(Math.max(1, key.latestVersion() - key.oldestVersion() + 1)));
         version = (short) Math.max(version, key.oldestVersion());
-        byte[] client = (draw.oneIn(30) ? "c".repeat(draw.size(Short.MAX_VALUE)) : "fuzz").getBytes(StandardCharsets.UTF_8);
-        out.writeShort(key.id).writeShort(version).writeInt(1).writeShort(client.length).writeBytes(client);
+        byte[] client =
+                (draw.oneIn(30) ? "c".repeat(draw.size(Short.MAX_VALUE)) : "fuzz").getBytes(StandardCharsets.UTF_8);
+        out.writeShort(key.id)
+                .writeShort(version)
+                .writeInt(1)
+                .writeShort(client.length)
+                .writeBytes(client);
         if (key.requestHeaderVersion(version) >= 2) {
             tags(TaggedFields.of(), entries).accept(0);
         }
@@ -144,10 +150,13 @@ final class KafkaRequests {
 
     private IntConsumer list(String name, Type type, int entries) {
         boolean compact = type.toString().startsWith("COMPACT");
-        int count = draw.oneIn(2) ? Math.min(entries, draw.oneIn(6) ? 0 : draw.size(2)) : draw.oneIn(2) ? entries : draw.size(entries);
+        int count = draw.oneIn(2)
+                ? Math.min(entries, draw.oneIn(6) ? 0 : draw.size(2))
+                : draw.oneIn(2) ? entries : draw.size(entries);
         boolean isNull = type.isNullable() && draw.oneIn(4);
         int stated = isNull ? -1 : stated(count);
-        IntConsumer element = writer(name, type.arrayElementType().orElseThrow(), Math.max(1, entries / Math.max(1, count)));
+        IntConsumer element =
+                writer(name, type.arrayElementType().orElseThrow(), Math.max(1, entries / Math.max(1, count)));
         return index -> {
             length(compact ? 0 : Integer.BYTES, stated);
             for (int i = 0; !isNull && i < count && out.writerIndex() < FRAME_BYTES_MAX; i++) {
@@ -238,7 +247,8 @@ final class KafkaRequests {
         return switch (draw.below(4)) {
             case 0 -> index -> out.writeLong(0).writeLong(0);
             case 1 -> index -> out.writeLong(7).writeLong(index + 100L);
-            default -> index -> out.writeLong(topicId.getMostSignificantBits()).writeLong(topicId.getLeastSignificantBits());
+            default ->
+                index -> out.writeLong(topicId.getMostSignificantBits()).writeLong(topicId.getLeastSignificantBits());
         };
     }
 

@@ -32,7 +32,8 @@ final class SoundClient implements Fuzzer, AutoCloseable {
     @Override
     public void step(Answers answers) throws Exception {
         long begun = System.nanoTime();
-        producer.send(new ProducerRecord<>(FuzzedNode.SOUND_TOPIC, 0, null, new byte[RECORD_BYTES])).get();
+        producer.send(new ProducerRecord<>(FuzzedNode.SOUND_TOPIC, 0, null, new byte[RECORD_BYTES]))
+                .get();
         answers.add("Produce", "written", begun);
         begun = System.nanoTime();
         if (consumer.poll(Duration.ofMillis(Answers.SILENCE_MS_MAX)).count() != 1) {

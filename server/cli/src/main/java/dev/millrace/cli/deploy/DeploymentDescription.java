@@ -151,7 +151,8 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                 failed.errorLines(traces).forEach(line -> errors.add("  " + line));
             }
         }
-        List<String> lines = new ArrayList<>(List.of("deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
+        List<String> lines = new ArrayList<>(List.of(
+                "deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
         lines.addAll(table.render().lines().toList());
         lines.addAll(errors);
         return lines;

@@ -53,7 +53,8 @@ public record Description(
         List<String> lines = new ArrayList<>();
         lines.add(name + ": " + status.type() + ", target state " + target
                 + (deployment == null ? "" : ", deployment " + deployment));
-        Trouble trouble = details == null ? null : Condition.ofConnector(details).trouble();
+        Trouble trouble =
+                details == null ? null : Condition.ofConnector(details).trouble();
         if (trouble != null) {
             lines.add(trouble.line());
         }
@@ -77,7 +78,8 @@ public record Description(
         lines.addAll(table.render().lines().toList());
         for (Status.Part part : status.parts()) {
             List<String> failures = failures(part, traces);
-            List<String> notes = new ArrayList<>(condition(part).lines(status.tasks().size() > 1 && !status.failures().contains(part)));
+            List<String> notes = new ArrayList<>(condition(part)
+                    .lines(status.tasks().size() > 1 && !status.failures().contains(part)));
             notes.addAll(condition(part).trouble() == null ? 0 : 1, failures);
             if (!notes.isEmpty()) {
                 lines.add("");
@@ -94,7 +96,8 @@ public record Description(
         JsonNode job = task.path("activity").path("job");
         return switch (column) {
             case "part" -> status.label(part);
-            case "state" -> condition(part).stateOr(state(part, job.path("phase").asText(PROCESSING)));
+            case "state" ->
+                condition(part).stateOr(state(part, job.path("phase").asText(PROCESSING)));
             case "worker" -> part.workerId();
             case "records" -> whole(flow.path("records"));
             case "per second" -> whole(flow.path("records_per_second"));
@@ -142,8 +145,7 @@ public record Description(
         }
         JsonNode lastError = activity.path("flow").path("last_error");
         if (lastError.isTextual() && !lastError.equals(activity.at("/trouble/cause"))) {
-            lines.add("last failed record: "
-                    + Traces.plain(lastError.asText()));
+            lines.add("last failed record: " + Traces.plain(lastError.asText()));
         }
         return lines;
     }

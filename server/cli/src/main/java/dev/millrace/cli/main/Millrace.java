@@ -136,8 +136,7 @@ public final class Millrace {
         for (String option : List.of("override", "url", "schema-registry-url")) {
             for (String value : invocation.values(option)) {
                 String[] setting = option.equals("override") ? value.split("=", 2) : new String[] {"", value};
-                if (setting.length == 2
-                        && LiteralSecrets.BY_NAME.isWrittenOut(setting[0].strip(), setting[1])) {
+                if (setting.length == 2 && LiteralSecrets.BY_NAME.isWrittenOut(setting[0].strip(), setting[1])) {
                     invocation.progress("warning: --" + (option + " " + setting[0]).strip()
                             + " has a password, and other users of this machine can read arguments: move it to a file");
                 }

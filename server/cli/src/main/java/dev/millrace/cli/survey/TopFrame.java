@@ -64,8 +64,7 @@ public record TopFrame(
         parts = parts == null
                 ? null
                 : parts.stream()
-                        .sorted(Comparator.comparing((DeploymentDescription.Part part) ->
-                                        !part.hasTrouble())
+                        .sorted(Comparator.comparing((DeploymentDescription.Part part) -> !part.hasTrouble())
                                 .thenComparingLong(part -> -part.recordsPerSecond())
                                 .thenComparing(DeploymentDescription.Part::name))
                         .toList();
@@ -101,7 +100,8 @@ public record TopFrame(
 
     private List<String> troubles() {
         List<String> lines = new ArrayList<>();
-        for (DeploymentDescription.Part part : Objects.requireNonNullElse(parts, List.<DeploymentDescription.Part>of())) {
+        for (DeploymentDescription.Part part :
+                Objects.requireNonNullElse(parts, List.<DeploymentDescription.Part>of())) {
             Trouble trouble = part.trouble();
             if (trouble != null && lines.size() < TROUBLES_MAX) {
                 lines.add(TerminalText.line(part.name() + ": " + trouble.line()));

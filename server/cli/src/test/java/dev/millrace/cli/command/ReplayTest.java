@@ -98,13 +98,20 @@ class ReplayTest {
     private static void deploy(String name, Class<?> type, String... settings) {
         Map<String, String> config = ServerConfig.parseOverrides(List.of(settings));
         config.putAll(Map.of(
-                "connector.class", type.getName(),
-                "key.converter", STRINGS,
-                "value.converter", STRINGS,
-                "transforms", "gate",
-                "transforms.gate.type", Gate.class.getName(),
-                "errors.tolerance", "all",
-                "errors.deadletterqueue.topic.name", name + "-dlq"));
+                "connector.class",
+                type.getName(),
+                "key.converter",
+                STRINGS,
+                "value.converter",
+                STRINGS,
+                "transforms",
+                "gate",
+                "transforms.gate.type",
+                Gate.class.getName(),
+                "errors.tolerance",
+                "all",
+                "errors.deadletterqueue.topic.name",
+                name + "-dlq"));
         server.connectWorker().put(name, config);
     }
 
@@ -114,7 +121,8 @@ class ReplayTest {
     }
 
     private static void produce(String topic, String... records) {
-        Stream.of(records).forEach(record -> producer.send(new ProducerRecord<>(topic, part(record, 0), part(record, 1))));
+        Stream.of(records)
+                .forEach(record -> producer.send(new ProducerRecord<>(topic, part(record, 0), part(record, 1))));
         producer.flush();
     }
 
@@ -122,7 +130,13 @@ class ReplayTest {
         FedSource.queue(source)
                 .add(Stream.of(records)
                         .map(record -> new SourceRecord(
-                                Map.of("n", 1), Map.of("at", record), topic, null, part(record, 0), null, part(record, 1)))
+                                Map.of("n", 1),
+                                Map.of("at", record),
+                                topic,
+                                null,
+                                part(record, 0),
+                                null,
+                                part(record, 1)))
                         .toList());
     }
 
@@ -155,7 +169,10 @@ class ReplayTest {
         List<String> refused = refused(records);
         Gate.REFUSED.addAll(refused);
         produce(name, records);
-        deploy(name, type, Stream.concat(settings.stream(), Stream.of("topics=" + name)).toArray(String[]::new));
+        deploy(
+                name,
+                type,
+                Stream.concat(settings.stream(), Stream.of("topics=" + name)).toArray(String[]::new));
         awaitLetters(name, refused.size());
         until(() -> written(name).size() == records.length - refused.size());
         Gate.REFUSED.clear();
@@ -197,7 +214,15 @@ class ReplayTest {
                 name,
                 ThrowingSink.class,
                 withHeaders ? List.of(BY_KEY, HEADERS) : List.of(BY_KEY),
-                "a=9002!", "a=4", "b=1!", "b=null", "c=1st!", "c=2nd!", "d=0", "d=5!", "null=6!");
+                "a=9002!",
+                "a=4",
+                "b=1!",
+                "b=null",
+                "c=1st!",
+                "c=2nd!",
+                "d=0",
+                "d=5!",
+                "null=6!");
 
         assertThat(dlq("replay " + name + " 0:2")).contains("0 replayed, 1 skipped as outdated");
         assertThat(dlq("replay " + name)).contains("3 replayed, 2 skipped as outdated");
@@ -326,15 +351,24 @@ class ReplayTest {
         createTopic("shop-dlq", "delete");
         createTopic("payroll", "delete");
         List<String> internal = List.of("connect-configs", "connect-offsets", "registry", "__consumer_offsets");
-        deploy("shop", FedSource.class, "topic.prefix=shop-", "errors.deadletterqueue.replay.topics=" + String.join(",", internal));
+        deploy(
+                "shop",
+                FedSource.class,
+                "topic.prefix=shop-",
+                "errors.deadletterqueue.replay.topics=" + String.join(",", internal));
         internal.forEach(topic -> forge("shop", topic));
         Stream.of("payroll", "shop-dlq", "shop-job-store-changelog", "no topic", "shop-orders")
                 .forEach(topic -> forge("shop", topic));
         forge("shop", "shop-orders", "__connect.errors.partition=7");
 
         assertThat(dlq("replay shop"))
-                .contains(internal.stream().map(topic -> "internal topic " + topic).toList())
-                .contains("topic payroll, which the connector has not written", "has no partition 7", "1 replayed, 9 failed");
+                .contains(internal.stream()
+                        .map(topic -> "internal topic " + topic)
+                        .toList())
+                .contains(
+                        "topic payroll, which the connector has not written",
+                        "has no partition 7",
+                        "1 replayed, 9 failed");
         assertThat(dlq("replay shop 0:0 0:4")).contains("0 replayed, 2 failed");
 
         assertThat(read("payroll")).isEmpty();
@@ -347,7 +381,8 @@ class ReplayTest {
         createTopic("mart-dlq", "delete");
         createTopic("in-orders", "delete");
         deploy("mart", ThrowingSink.class, "topics.regex=in-.*");
-        Stream.of("salaries", "in-no-such-topic", "connect-configs", "in-orders").forEach(topic -> forge("mart", topic));
+        Stream.of("salaries", "in-no-such-topic", "connect-configs", "in-orders")
+                .forEach(topic -> forge("mart", topic));
 
         assertThat(dlq("replay mart"))
                 .contains("salaries, which the connector does not read", "does not exist", "1 replayed, 3 failed");

@@ -86,7 +86,9 @@ class TroubleTest {
                 if (repaired.isDone()) {
                     return super.poll();
                 }
-                repaired.copy().completeOnTimeout(null, 200, TimeUnit.MILLISECONDS).join();
+                repaired.copy()
+                        .completeOnTimeout(null, 200, TimeUnit.MILLISECONDS)
+                        .join();
                 LoggerFactory.getLogger(Reader.class).warn("Will connect again", new ConnectException("no route"));
                 throw new RetriableException("the queue is away");
             }
@@ -163,7 +165,12 @@ class TroubleTest {
                 ThrowingJob.class.getName(),
                 RECORDS,
                 FreePorts.next());
-        run(first, "apply", Files.writeString(folder.resolve("shop.yaml"), pipeline).toString(), "--wait", "0");
+        run(
+                first,
+                "apply",
+                Files.writeString(folder.resolve("shop.yaml"), pipeline).toString(),
+                "--wait",
+                "0");
     }
 
     @AfterAll
@@ -176,7 +183,8 @@ class TroubleTest {
     private static String run(MillraceServer worker, String... command) {
         var out = new StringWriter();
         String[] arguments = Stream.concat(
-                        Stream.of(command), Stream.of("--url", client(worker).url().toString()))
+                        Stream.of(command),
+                        Stream.of("--url", client(worker).url().toString()))
                 .toArray(String[]::new);
         int status = new Millrace(new PrintWriter(out), new PrintWriter(out)).execute(arguments);
         assertThat(status).as("%s", out).isZero();
@@ -222,7 +230,7 @@ class TroubleTest {
                     .doesNotContain("Will connect again", "exchange rate", "exception handler"));
         }
         await().untilAsserted(
-                () -> assertThat(run(first, "describe", "retrying")).doesNotContain("the queue is away"));
+                        () -> assertThat(run(first, "describe", "retrying")).doesNotContain("the queue is away"));
     }
 
     private static void staysInTroubleThroughRestarts() {
@@ -231,7 +239,8 @@ class TroubleTest {
         await().until(() -> {
             JsonNode now = details(second, "refusing");
             assertThat(now.at("/trouble/since")).isEqualTo(before.at("/trouble/since"));
-            assertThat(now.path("lag").asLong(RECORDS)).isBetween((long) RECORDS, RECORDS + 1L); // A commit has an offset too.
+            assertThat(now.path("lag").asLong(RECORDS))
+                    .isBetween((long) RECORDS, RECORDS + 1L); // A commit has an offset too.
             return now.at("/tasks/0/activity/restarts").asInt() >= restarts + 2;
         });
     }

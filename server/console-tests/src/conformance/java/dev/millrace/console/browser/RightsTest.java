@@ -135,11 +135,15 @@ class RightsTest {
         for (JsonNode route : JSON.readTree(call(ROOT, "GET", "/admin/routes", ""))) {
             HttpRole.named(route.path("role").asText())
                     .ifPresent(role -> routes.put(
-                            new Route(route.path("method").asText(), route.path("path").asText()), role));
+                            new Route(
+                                    route.path("method").asText(),
+                                    route.path("path").asText()),
+                            role));
         }
         await().until(() -> call(ROOT, "GET", "/connectors/failing/status", "").contains("FAILED"));
         for (String path : List.of("/connectors/shop/offsets", "/connectors/hr-broken/status")) {
-            await().untilAsserted(() -> assertThat(call(ROOT, "GET", path, "")).as(path).contains(PRIVATE));
+            await().untilAsserted(() ->
+                    assertThat(call(ROOT, "GET", path, "")).as(path).contains(PRIVATE));
         }
     }
 
@@ -150,9 +154,21 @@ class RightsTest {
             sql.execute("CREATE TABLE customer (mail TEXT PRIMARY KEY, since TIMESTAMP NOT NULL)");
             sql.execute("INSERT INTO customer VALUES ('" + PRIVATE + "@example.com', '2020-01-01 00:00:00')");
         }
-        create(SOURCE, "jdbc.JdbcSourceConnector", "connection.url=" + url, "topic.prefix=shop.", "mode=auto", "cursor.column.name=since", "errors.tolerance=all");
+        create(
+                SOURCE,
+                "jdbc.JdbcSourceConnector",
+                "connection.url=" + url,
+                "topic.prefix=shop.",
+                "mode=auto",
+                "cursor.column.name=since",
+                "errors.tolerance=all");
         String output = "output.path=" + root.write(Map.of());
-        create("failing", "csv.CsvSinkConnector", "topics=" + READ_BY_SINKS, output, "value.converter=org.apache.kafka.connect.json.JsonConverter");
+        create(
+                "failing",
+                "csv.CsvSinkConnector",
+                "topics=" + READ_BY_SINKS,
+                output,
+                "value.converter=org.apache.kafka.connect.json.JsonConverter");
         create(SINK, "csv.CsvSinkConnector", "topics=own", output, "errors.tolerance=all");
     }
 
@@ -167,12 +183,14 @@ class RightsTest {
                         "${file:" + provided.resolve("login") + ":user}:" + Server.SECRET + "-beside",
                 "key.converter.ssl.key.password", Server.SECRET + "-whole"));
         config.putAll(ServerConfig.parseOverrides(List.of(settings)));
-        HttpResponse<String> answer = secured.call(ROOT, "PUT", "/connectors/" + name + "/config", JSON.writeValueAsString(config));
+        HttpResponse<String> answer =
+                secured.call(ROOT, "PUT", "/connectors/" + name + "/config", JSON.writeValueAsString(config));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
     }
 
     private static void deployJobs() throws Exception {
-        Path files = root.write(Map.of("pipeline.yaml", """
+        Path files = root.write(
+                Map.of("pipeline.yaml", """
                 name: hr
                 jobs:
                   counts: {source: Counts.java, settings: {api.token: %1$s-job}}
@@ -231,8 +249,9 @@ class RightsTest {
         }
         StringBuilder answers = new StringBuilder();
         for (String name : names) {
-            String query = "?name=NAME&connector=NAME&topic=NAME&partition=0&offset=0&id=1&store=counts&index=0&all=true"
-                    + "&expand=info&expand=status&includeTasks=true&onlyFailed=true";
+            String query =
+                    "?name=NAME&connector=NAME&topic=NAME&partition=0&offset=0&id=1&store=counts&index=0&all=true"
+                            + "&expand=info&expand=status&includeTasks=true&onlyFailed=true";
             String body = route.method().equals("GET") ? "" : BODIES.getOrDefault(route.method() + " " + path, "{}");
             String target = new Route("", path.replace("{number}", "1")).pathFor(name) + query;
             answers.append(call(user, route.method(), target.replace("NAME", name), body.replace("NAME", name)));
@@ -259,8 +278,9 @@ class RightsTest {
     @Test
     @Order(1)
     void no_route_that_reads_shows_a_record_or_a_secret_beyond_the_role() throws Exception {
-        List<Route> reading =
-                routes.keySet().stream().filter(route -> route.method().equals("GET")).toList();
+        List<Route> reading = routes.keySet().stream()
+                .filter(route -> route.method().equals("GET"))
+                .toList();
         for (String path : List.of(
                 "/connectors/{connector}/offsets",
                 "/console/api/connectors/offsets",
@@ -289,10 +309,13 @@ class RightsTest {
         String offsets = call(ROOT, "GET", "/connectors/shop/offsets", "");
         String url = " shop --url " + root.url();
 
-        assertThat(secured.run("operate", "millrace offsets reset" + url)).contains("[hidden]").doesNotContain(PRIVATE);
+        assertThat(secured.run("operate", "millrace offsets reset" + url))
+                .contains("[hidden]")
+                .doesNotContain(PRIVATE);
         assertThat(call(ROOT, "GET", "/connectors/shop/offsets", "")).doesNotContain(PRIVATE);
         assertThat(call(ROOT, "GET", "/deploy/connectors/shop/history", "")).contains(PRIVATE);
-        assertThat(call("operate", "GET", "/deploy/connectors/shop/history", "")).doesNotContain(PRIVATE);
+        assertThat(call("operate", "GET", "/deploy/connectors/shop/history", ""))
+                .doesNotContain(PRIVATE);
         assertThat(secured.run("operate", "millrace offsets undo" + url)).doesNotContain(PRIVATE);
 
         assertThat(JSON.readTree(call(ROOT, "GET", "/connectors/shop/offsets", "")))
@@ -308,7 +331,8 @@ class RightsTest {
         assertThat(call("operate", "POST", replay, "{}")).contains("lacks the right write on topic shop.customer");
         secured.grant("operate", Right.onTopic(AclOperation.WRITE, "shop.customer"));
 
-        await().untilAsserted(() -> assertThat(call("operate", "POST", replay, "{}")).contains("\"replayed\":1", "\"failed\":4"));
+        await().untilAsserted(() ->
+                assertThat(call("operate", "POST", replay, "{}")).contains("\"replayed\":1", "\"failed\":4"));
     }
 
     @Test
@@ -355,7 +379,13 @@ class RightsTest {
                 tail.read(record -> records.add(record.value() == null ? "" : new String(record.value(), UTF_8)));
                 if (topic.equals(FOREIGN) || topic.equals(READ_BY_SINKS)) {
                     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-                    facts.add(records + " " + tail.positions() + " " + root.admin().describeConfigs(List.of(resource)).all().get().get(resource).get("retention.ms"));
+                    facts.add(records + " " + tail.positions() + " "
+                            + root.admin()
+                                    .describeConfigs(List.of(resource))
+                                    .all()
+                                    .get()
+                                    .get(resource)
+                                    .get("retention.ms"));
                 }
             }
             assertThat(records).as(topic).noneMatch(value -> value.endsWith("\"forged\"}") || value.equals("forged"));

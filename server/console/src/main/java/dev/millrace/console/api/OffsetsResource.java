@@ -91,15 +91,16 @@ public final class OffsetsResource {
     OffsetsResource(ConsoleContext context) {
         this.context = context;
         for (HttpRole role : HttpRole.values()) {
- listings.put(role, new Snapshots<>(name -> context.cluster().snapshot(() -> read(role, name))));
-}
+            listings.put(role, new Snapshots<>(name -> context.cluster().snapshot(() -> read(role, name))));
+        }
     }
 
     /** Returns null while the brokers have yet to answer. */
     @GET
     @Needs(HttpRole.LOOK)
     public @Nullable Listing list(@Context Caller caller, @QueryParam("name") @Nullable String name) {
-        return requireNonNull(listings.get(caller.role())).get(Parameters.required("name", name), SharedCluster.deadline())
+        return requireNonNull(listings.get(caller.role()))
+                .get(Parameters.required("name", name), SharedCluster.deadline())
                 .map(Snapshot.Taken::value)
                 .orElse(null);
     }
@@ -162,7 +163,10 @@ public final class OffsetsResource {
                 .map(move -> new Move(
                         partitionText(move.partition()), offsetText(move.from()), offsetText(move.to()), move.effect()))
                 .toList();
-        return new Outcome(moves, report.notes(), report.errors().stream().map(KnownSecrets.OF_PROCESS::hide).toList());
+        return new Outcome(
+                moves,
+                report.notes(),
+                report.errors().stream().map(KnownSecrets.OF_PROCESS::hide).toList());
     }
 
     private WorkerOffsets offsets(HttpRole role, String name) {

@@ -19,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param cause one line; null for a state that explains itself
  * @param since the start of a trouble, in milliseconds since 1970
  */
-public record Health(State state, @Nullable String cause, @Nullable Long since) {
+public record Health(
+        State state, @Nullable String cause, @Nullable Long since) {
 
     private static final int CAUSE_LENGTH_MAX = 1_000;
-
-
 
     /** From the worst to the best. */
     public enum State {
@@ -64,7 +63,8 @@ public record Health(State state, @Nullable String cause, @Nullable Long since) 
         Long since = trouble == null ? null : trouble.since();
         Stream<Health> failures = Stream.concat(
                 Failure.in(status).stream().map(failure -> failed(failure.cause(), since)),
-                Stream.ofNullable(trouble).map(own -> new Health(State.valueOf(own.state().name()), own.cause(), since)));
+                Stream.ofNullable(trouble)
+                        .map(own -> new Health(State.valueOf(own.state().name()), own.cause(), since)));
         Stream<Health> others = target == TargetState.PAUSED
                 ? Stream.of(new Health(State.PAUSED, null))
                 : Stream.concat(details.tasks().stream(), Stream.of(details.connector()))

@@ -37,8 +37,7 @@ public final class WorkerOffsets implements OffsetAccess {
 
     /** Returns the offsets before a change; for null, before the last one. */
     public OffsetTarget before(@Nullable Integer change) {
-        return OffsetTarget.saved(
-                name, OffsetDocument.of(offsets.history().offsets()), change);
+        return OffsetTarget.saved(name, OffsetDocument.of(offsets.history().offsets()), change);
     }
 
     @Override

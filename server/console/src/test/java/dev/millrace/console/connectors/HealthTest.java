@@ -21,7 +21,19 @@ class HealthTest {
 
     private static StatusDetails.Part task(RunState state, @Nullable Trouble trouble, String... waitsFor) {
         var activity = new Activity(
-                state, 0, Activity.Flow.NONE, 0, null, null, List.of(), List.of(), List.of(), trouble, List.of(waitsFor), null, null);
+                state,
+                0,
+                Activity.Flow.NONE,
+                0,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                trouble,
+                List.of(waitsFor),
+                null,
+                null);
         return new StatusDetails.Part(0, state, "worker", null, activity);
     }
 
@@ -32,7 +44,14 @@ class HealthTest {
                 List.of(new ConnectorStatus.Task(0, task.state(), "worker", TRACE, null)),
                 ConnectorType.SINK);
         var connector = new StatusDetails.Part(null, RunState.RUNNING, "worker", null, Activity.NONE);
-        var details = new StatusDetails("sink", ConnectorType.SINK, true, connector, List.of(task), null, task.activity().trouble());
+        var details = new StatusDetails(
+                "sink",
+                ConnectorType.SINK,
+                true,
+                connector,
+                List.of(task),
+                null,
+                task.activity().trouble());
         return Health.of(target, status, details, name -> name.toUpperCase(Locale.ROOT));
     }
 

@@ -44,7 +44,8 @@ class BrokerService {
         Map<String, String> own = settings.broker();
         BrokerConfig config = BrokerConfig.parse(own);
         Optional<String> ignored = config.ignoredClientAuth();
-        if (ignored.isPresent() && !(HttpPlan.of(settings).hasHttps() && HttpsSettings.reads(settings, "ssl.client.auth"))) {
+        if (ignored.isPresent()
+                && !(HttpPlan.of(settings).hasHttps() && HttpsSettings.reads(settings, "ssl.client.auth"))) {
             throw new UserError(ignored.get());
         }
         if (config.usesTls() || !HttpPlan.of(settings).hasHttps()) {

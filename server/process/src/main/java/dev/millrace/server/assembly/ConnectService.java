@@ -83,7 +83,9 @@ class ConnectService {
         connect.computeIfAbsent("rest.advertised.host.name", key -> WorkerHost.of(bound, broker.bootstrapServers()));
         connect.putIfAbsent("rest.advertised.port", Integer.toString(bound.port()));
         connect.put(WorkerConfig.SCHEMA_REGISTRY_URL, requireNonNull(schemaRegistryUrl));
-        WorkerConfig workerConfig = WorkerConfig.of(connect).with(exposure(bound)).withRegistryTopic(RegistrySettings.of(settings).topic());
+        WorkerConfig workerConfig = WorkerConfig.of(connect)
+                .with(exposure(bound))
+                .withRegistryTopic(RegistrySettings.of(settings).topic());
         worker = new ConnectWorker(workerConfig, sharedPlugins);
         if (held) {
             worker.hold();

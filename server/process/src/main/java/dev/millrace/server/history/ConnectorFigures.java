@@ -26,7 +26,8 @@ final class ConnectorFigures {
                 .toList();
         Map<String, Long> lags = new CommittedLags(worker, () -> unmeasured, LAGS_TIME_MAX).read();
         for (StatusDetails details : all) {
-            figures.put(details.name(), of(details.lag() == null ? details.withLag(lags.get(details.name())) : details));
+            figures.put(
+                    details.name(), of(details.lag() == null ? details.withLag(lags.get(details.name())) : details));
         }
         return figures;
     }

@@ -42,14 +42,24 @@ final class RequestQueue implements HttpHandler {
     private int waitingWeight;
 
     RequestQueue(int runningMax, int waitingMax, HttpHandler next) {
-        this(runningMax, waitingMax, exchange -> 1, runningMax + " requests are being processed and " + waitingMax + " more wait", next);
+        this(
+                runningMax,
+                waitingMax,
+                exchange -> 1,
+                runningMax + " requests are being processed and " + waitingMax + " more wait",
+                next);
     }
 
     /**
      * @param weight the same for each call with an exchange, and at most {@code runningMax}
      * @param refusal the cause, for a request that finds the queue full
      */
-    RequestQueue(int runningMax, int waitingMax, ToIntFunction<HttpServerExchange> weight, String refusal, HttpHandler next) {
+    RequestQueue(
+            int runningMax,
+            int waitingMax,
+            ToIntFunction<HttpServerExchange> weight,
+            String refusal,
+            HttpHandler next) {
         this.weight = weight;
         this.refusal = refusal;
         this.runningMax = runningMax;
@@ -74,10 +84,7 @@ final class RequestQueue implements HttpHandler {
             case WAITS -> {}
             case REFUSED ->
                 Connectors.executeRootHandler(
-                        Refusal.always(
-                                StatusCodes.SERVICE_UNAVAILABLE,
-                                refusal + ": try again later"),
-                        exchange);
+                        Refusal.always(StatusCodes.SERVICE_UNAVAILABLE, refusal + ": try again later"), exchange);
         }
     }
 

@@ -13,17 +13,17 @@ import dev.millrace.connect.access.RoleAcls;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.FreePorts;
 import dev.millrace.testing.Patience;
-import dev.millrace.testing.TestAuthority.Identity;
 import dev.millrace.testing.TestAuthority;
+import dev.millrace.testing.TestAuthority.Identity;
 import dev.millrace.testing.TestTokens;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -597,7 +597,8 @@ class HttpSecurityTest {
                 "ssl.client.auth=required",
                 "http.listeners=http://127.0.0.1:0")));
 
-        assertThatThrownBy(() -> MillraceServer.start(ServerConfig.of(settings, Map.of())).close())
+        assertThatThrownBy(() -> MillraceServer.start(ServerConfig.of(settings, Map.of()))
+                        .close())
                 .hasMessageContaining("set listener.name.sasl_ssl.ssl.client.auth=required");
     }
 }

@@ -45,11 +45,23 @@ public record ControllerSettings(
 
     public ControllerSettings with(BrokerConfigCheck check) {
         return new ControllerSettings(
-                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, check, partitionLimit);
+                defaultPartitions,
+                defaultReplicationFactor,
+                deleteTopicEnable,
+                brokerConfigs,
+                cordonedLogDirs,
+                check,
+                partitionLimit);
     }
 
     public ControllerSettings with(PartitionLimit limit) {
         return new ControllerSettings(
-                defaultPartitions, defaultReplicationFactor, deleteTopicEnable, brokerConfigs, cordonedLogDirs, brokerCheck, limit);
+                defaultPartitions,
+                defaultReplicationFactor,
+                deleteTopicEnable,
+                brokerConfigs,
+                cordonedLogDirs,
+                brokerCheck,
+                limit);
     }
 }

@@ -19,7 +19,6 @@ import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.request.rule.ConfigRights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;

@@ -36,8 +36,9 @@ final class FetchSession {
         private static final int PARTITION_BYTES = 200;
 
         /** Keeps the map fast when a client chooses equal hash codes. */
-        private static final Comparator<Key> ORDER =
-                Comparator.comparingInt(Key::partition).thenComparing(Key::topicId).thenComparing(Key::topic);
+        private static final Comparator<Key> ORDER = Comparator.comparingInt(Key::partition)
+                .thenComparing(Key::topicId)
+                .thenComparing(Key::topic);
 
         int weight() {
             return 1 + topic.length() / PARTITION_BYTES;

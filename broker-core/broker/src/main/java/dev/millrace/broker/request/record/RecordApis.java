@@ -16,8 +16,8 @@ public final class RecordApis {
     /** Returns all handlers. */
     public static List<ApiHandler<?, ?>> handlers(BrokerContext context, TransactionVerifier verifier) {
         int slots = context.fixedInt("max.incremental.fetch.session.cache.slots");
-        FetchSessions sessions = new FetchSessions(
-                () -> slots, SESSION_PARTITIONS_MAX, () -> (int) context.randomIds().get().getLeastSignificantBits());
+        FetchSessions sessions = new FetchSessions(() -> slots, SESSION_PARTITIONS_MAX, () ->
+                (int) context.randomIds().get().getLeastSignificantBits());
         return List.of(
                 new ProduceHandler(context, verifier),
                 new FetchHandler(context, sessions),

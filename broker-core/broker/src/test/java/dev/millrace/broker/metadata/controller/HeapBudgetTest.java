@@ -3,9 +3,9 @@ package dev.millrace.broker.metadata.controller;
 import static dev.millrace.broker.metadata.controller.ControllerScenario.newTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.metadata.image.ClusterSamples;
 import dev.millrace.broker.metadata.command.CreatePartitions;
 import dev.millrace.broker.metadata.command.CreateTopics;
+import dev.millrace.broker.metadata.image.ClusterSamples;
 import dev.millrace.broker.metadata.image.MetadataEvent;
 import java.util.List;
 import java.util.Set;
@@ -32,8 +32,9 @@ class HeapBudgetTest {
     void refuses_a_topic_whole_and_names_the_limit_and_the_remedy() {
         assertThat(scenario.create(newTopic("orders", 52, 1)).get(0).error())
                 .isInstanceOf(PolicyViolationException.class)
-                .hasMessage("Topic orders can't get 52 new partition(s): node 1 holds 200, and its heap of 2 MB has room"
-                        + " for 51 more. Delete topics, or restart the node with a larger MILLRACE_HEAP.");
+                .hasMessage(
+                        "Topic orders can't get 52 new partition(s): node 1 holds 200, and its heap of 2 MB has room"
+                                + " for 51 more. Delete topics, or restart the node with a larger MILLRACE_HEAP.");
         assertThat(scenario.events()).isEmpty();
         assertThat(scenario.create(newTopic("orders", 51, 1)).get(0).error()).isNull();
     }

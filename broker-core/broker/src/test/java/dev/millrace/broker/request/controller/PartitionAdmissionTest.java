@@ -2,9 +2,9 @@ package dev.millrace.broker.request.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.metadata.image.ClusterSamples;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.ClusterSamples;
 import dev.millrace.broker.metadata.image.ImageBuilder;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.MetadataEvent;
@@ -42,7 +42,8 @@ class PartitionAdmissionTest {
     }
 
     private void publishOnBroker1(String name, int partitions) {
-        List<MetadataEvent> events = new ArrayList<>(List.of(new MetadataEvent.TopicCreated(name, ClusterSamples.id(1))));
+        List<MetadataEvent> events =
+                new ArrayList<>(List.of(new MetadataEvent.TopicCreated(name, ClusterSamples.id(1))));
         for (int i = 0; i < partitions; i++) {
             events.add(new MetadataEvent.PartitionAdded(ClusterSamples.id(1), ClusterSamples.onBroker1(i, 0)));
         }

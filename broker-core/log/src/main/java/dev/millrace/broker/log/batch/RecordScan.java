@@ -88,8 +88,8 @@ final class RecordScan {
             throw malformed("has the size " + length);
         }
         if (length > recordBytesMax) {
-            throw malformed("has " + length + " bytes, which is more than max.decompressed.message.bytes = "
-                    + recordBytesMax);
+            throw malformed(
+                    "has " + length + " bytes, which is more than max.decompressed.message.bytes = " + recordBytesMax);
         }
         readByte(); // attributes, which are unused
         timestampDelta = readVarlong();

@@ -66,8 +66,8 @@ public final class CleaningFilter {
         batch = original;
         lastOfSegment = last;
         output.clear();
-        MemoryRecords.FilterResult result =
-                MemoryRecords.readableRecords(original).filterTo(rules, output, decompressionBuffers, Integer.MAX_VALUE);
+        MemoryRecords.FilterResult result = MemoryRecords.readableRecords(original)
+                .filterTo(rules, output, decompressionBuffers, Integer.MAX_VALUE);
         output = result.outputBuffer();
         return output.duplicate().flip();
     }

@@ -36,7 +36,12 @@ public final class BulkWriter implements AutoCloseable {
     private int nextLane;
     private long waitedNs;
 
-    public BulkWriter(ElasticsearchClient client, Indexes indexes, ElasticsearchSinkConfig config, Refusals refusals, Contact contact) {
+    public BulkWriter(
+            ElasticsearchClient client,
+            Indexes indexes,
+            ElasticsearchSinkConfig config,
+            Refusals refusals,
+            Contact contact) {
         limits = config.bulk();
         recordBytesMin = Math.max(1, limits.bufferedBytes() / limits.buffered());
         roomBytes = Math.min(limits.bufferedBytes(), recordBytesMin * limits.buffered());

@@ -40,7 +40,11 @@ public final class ReadingThread implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     public ReadingThread(
-            String name, List<ShardReader> readers, ConnectionConfig.Retries retries, Consumer<String> warnings, Contact contact) {
+            String name,
+            List<ShardReader> readers,
+            ConnectionConfig.Retries retries,
+            Consumer<String> warnings,
+            Contact contact) {
         this.contact = contact;
         this.readers = readers;
         this.retries = retries;

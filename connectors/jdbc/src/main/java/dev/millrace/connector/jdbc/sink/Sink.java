@@ -95,7 +95,8 @@ public final class Sink implements AutoCloseable {
      * @throws ConnectException in one line, when the database can't be used with these settings
      */
     public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Host host) {
-        Database database = Database.connect(config.connection(), config.idleTimeoutMs(), Contact.shownIn(() -> context.pluginMetrics()));
+        Database database = Database.connect(
+                config.connection(), config.idleTimeoutMs(), Contact.shownIn(() -> context.pluginMetrics()));
         try {
             return new Sink(config, context, host, database);
         } catch (RuntimeException e) {

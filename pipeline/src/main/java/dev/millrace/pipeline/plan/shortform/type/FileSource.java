@@ -95,7 +95,9 @@ record FileSource(FileFormat format) implements SourceType {
 
     @Override
     public RecordKeys recordKeys(Map<String, String> config) {
-        boolean named = !(config.getOrDefault("key.fields", "") + config.getOrDefault("schema.generation.key.fields", "")).isBlank();
+        boolean named = !(config.getOrDefault("key.fields", "")
+                        + config.getOrDefault("schema.generation.key.fields", ""))
+                .isBlank();
         return (named ? RecordKeys.NAMED : RecordKeys.NONE).after(config);
     }
 

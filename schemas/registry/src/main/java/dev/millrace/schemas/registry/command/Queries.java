@@ -76,7 +76,8 @@ public final class Queries {
         return versions.namesakes(request.subject())
                 .filter(subject -> subject.equals(request.subject())
                         || versions.newestFirst(subject).findAny().isPresent())
-                .flatMap(subject -> lookup.find(request.under(subject), version -> visibility.shows(version.deleted())).stream())
+                .flatMap(subject ->
+                        lookup.find(request.under(subject), version -> visibility.shows(version.deleted())).stream())
                 .findFirst()
                 .orElseThrow(() -> notUnder(request.subject(), visibility));
     }
@@ -122,7 +123,8 @@ public final class Queries {
 
     /** Returns the ids of the schemas that reference a version. */
     public List<Integer> referrers(VersionKey key, Visibility visibility) {
-        return versions.referrersOf(Guards.requireVersion(state, key, Visibility.ALL).key())
+        return versions.referrersOf(
+                        Guards.requireVersion(state, key, Visibility.ALL).key())
                 .filter(referrer -> visibility.shows(referrer.deleted()))
                 .map(SchemaVersion::id)
                 .distinct()

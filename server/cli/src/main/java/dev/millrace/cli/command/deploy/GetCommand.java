@@ -63,7 +63,14 @@ public final class GetCommand extends RestCommand {
             Status status = masking.status(name);
             var condition = Condition.ofConnector(connectors.details(name).orElse(MissingNode.getInstance()));
             String state = condition.state(status);
-            rows.add(new Row(name, status.type(), state, membership.deployment(), status.tasks(), condition.trouble(), condition.warnings()));
+            rows.add(new Row(
+                    name,
+                    status.type(),
+                    state,
+                    membership.deployment(),
+                    status.tasks(),
+                    condition.trouble(),
+                    condition.warnings()));
             condition.lines().forEach(line -> notes.add(name + ": " + line));
             table.add(List.of(
                     name,

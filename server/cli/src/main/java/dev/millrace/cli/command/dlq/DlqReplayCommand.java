@@ -52,7 +52,9 @@ public final class DlqReplayCommand extends RestCommand {
                 DeadLetter.Replay.class);
         List<String> lines = new ArrayList<>();
         replay.errors().forEach((id, error) -> lines.add(id + ": " + error));
-        lines.add(replay.replayed() + " replayed" + count(replay.outdated(), "skipped as outdated (their keys have later records)") + count(replay.duplicates(), "skipped as duplicates")
+        lines.add(replay.replayed() + " replayed"
+                + count(replay.outdated(), "skipped as outdated (their keys have later records)")
+                + count(replay.duplicates(), "skipped as duplicates")
                 + count(replay.failed(), "failed and still in the queue")
                 + count(replay.remaining(), "left for the next replay"));
         return new Result(replay, lines, replay.failed() == 0 ? 0 : 1);

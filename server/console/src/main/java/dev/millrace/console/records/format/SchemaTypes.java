@@ -28,7 +28,11 @@ final class SchemaTypes {
      * @param outage why the registry could not be asked; null if it has answered
      * @param rule one that readers would have to run
      */
-    record Answer(@Nullable String type, @Nullable String outage, @Nullable Rule rule, long untilMs) {}
+    record Answer(
+            @Nullable String type,
+            @Nullable String outage,
+            @Nullable Rule rule,
+            long untilMs) {}
 
     private record Key(String topic, Part part, SchemaName name) {}
 
@@ -58,7 +62,9 @@ final class SchemaTypes {
             var answer = new Answer(
                     stored == null ? null : stored.type(),
                     null,
-                    stored == null ? null : ofPart.rules().needed(stored, Rule.Use.READ).orElse(null),
+                    stored == null
+                            ? null
+                            : ofPart.rules().needed(stored, Rule.Use.READ).orElse(null),
                     clockMs.getAsLong() + FAILURE_KEPT_MS);
             if (answers.size() >= ENTRIES_MAX) {
                 answers.clear();

@@ -22,9 +22,11 @@ class QuorumLogTest {
     void write() throws IOException {
         log = new QuorumLog(new SimulatedDisk(1), () -> 0);
         for (long offset = 0; offset < 5; offset++) {
-            log.appendAsLeader(MemoryRecords.withRecords(offset, Compression.NONE, 1, new SimpleRecord(new byte[1])), 1);
+            log.appendAsLeader(
+                    MemoryRecords.withRecords(offset, Compression.NONE, 1, new SimpleRecord(new byte[1])), 1);
             log.updateHighWatermark(new LogOffsetMetadata(offset + 1));
-            try (var snapshot = log.createNewSnapshot(new OffsetAndEpoch(offset + 1, 1)).orElseThrow()) {
+            try (var snapshot =
+                    log.createNewSnapshot(new OffsetAndEpoch(offset + 1, 1)).orElseThrow()) {
                 snapshot.freeze();
             }
         }
@@ -32,7 +34,8 @@ class QuorumLogTest {
 
     private List<Long> snapshots() {
         return LongStream.rangeClosed(1, 5)
-                .filter(offset -> log.readSnapshot(new OffsetAndEpoch(offset, 1)).isPresent())
+                .filter(offset ->
+                        log.readSnapshot(new OffsetAndEpoch(offset, 1)).isPresent())
                 .boxed()
                 .toList();
     }
