@@ -2,7 +2,6 @@ package dev.millrace.broker.wire;
 
 import java.nio.ByteBuffer;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
@@ -30,7 +29,7 @@ record WireType(Kind kind, int width) {
     private static final WireType STRUCT = new WireType(Kind.STRUCT, VARINT);
     private static final WireType LIST = new WireType(Kind.LIST, VARINT);
     private static final WireType TAGS = new WireType(Kind.TAGS, VARINT);
-    private static final Map<Type, WireType> SCALARS = new IdentityHashMap<>();
+    private static final IdentityHashMap<Type, WireType> SCALARS = new IdentityHashMap<>();
 
     static {
         define(Kind.NUMBER, Byte.BYTES, Type.BOOLEAN, Type.INT8);

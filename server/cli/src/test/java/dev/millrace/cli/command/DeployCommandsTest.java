@@ -209,8 +209,9 @@ class DeployCommandsTest {
         await().untilAsserted(() ->
                 assertThat(run(0, "describe whole")).containsPattern("whole-b +sink +RUNNING +1 RUNNING +10 "));
         assertThat(run(0, "pause whole")).contains("whole-a: PAUSED", "whole-b: PAUSED");
-        assertThat(run(0, "get whole").split("\n\n")[0]) // The warnings follow the table.
-                .hasLineCount(4);
+        String[] tableAndWarnings = run(0, "get whole").split("\n\n");
+        assertThat(tableAndWarnings[0]).hasLineCount(4);
+        assertThat(tableAndWarnings[1]).hasLineCount(2).contains("whole-a: warning: The door is open");
         assertThat(run(1, "get whol")).contains("did you mean whole?");
         assertThat(run(0, "export whole --to @/out")).hasLineCount(2);
         assertThat(run(2, "export whole")).contains("--to is missing");
