@@ -75,7 +75,7 @@ final class RepeatLimit extends Handler {
     }
 
     @Override
-    public void setLevel(Level level) {
+    public synchronized void setLevel(Level level) {
         target.setLevel(level);
     }
 
