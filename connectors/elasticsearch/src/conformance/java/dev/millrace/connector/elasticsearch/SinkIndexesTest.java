@@ -205,10 +205,11 @@ class SinkIndexesTest {
         send(method, block, "");
         start();
         task.put(List.of(record(0, "a", Map.of("n", 0.5))));
-        await().until(() -> !warnings.lines().isEmpty());
+        await().until(() -> worker.outage().startsWith("Elasticsearch takes no documents"));
         assertThat(committed(task, 1)).isZero();
         send(method, release, body);
         awaitCommitted(task, 1);
+        await().until(() -> worker.outage().isEmpty());
         assertThat(worker.reasons).isEmpty();
         assertThat(source("a")).isEqualTo("{'n':0.5}");
         assertThat(type("n")).isEqualTo("double");

@@ -27,6 +27,7 @@ public final class Worker implements SinkTaskContext {
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
     private final boolean tolerant;
+    private volatile Metrics metrics;
 
     private Worker(boolean tolerant) {
         this.tolerant = tolerant;
@@ -114,6 +115,16 @@ public final class Worker implements SinkTaskContext {
 
     @Override
     public PluginMetrics pluginMetrics() {
-        return new PluginMetricsImpl(new Metrics(), Map.of());
+        metrics = new Metrics();
+        return new PluginMetricsImpl(metrics, Map.of());
+    }
+
+    /** Returns the error that the last task retries; empty without one. */
+    String outage() {
+        return metrics.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("outage"))
+                .map(metric -> (String) metric.metricValue())
+                .findFirst()
+                .orElseThrow();
     }
 }
