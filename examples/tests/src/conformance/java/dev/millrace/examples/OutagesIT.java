@@ -73,7 +73,10 @@ class OutagesIT {
                 awaitRows(2);
                 await().until(() -> records("shop-lake") == 2);
                 await().untilAsserted(() -> assertThat(firing()).isEmpty());
-                assertThat(millrace(terminal, "get")).doesNotContain("since", "RETRYING", "warning");
+                String states = millrace(terminal, "get");
+                assertThat(states).doesNotContain("since", "RETRYING");
+                assertThat(states.lines().filter(line -> line.contains("warning")))
+                        .allMatch(line -> line.contains("Without a cursor")); // It was there before the outage.
             }
         }
     }

@@ -52,6 +52,7 @@ class RetentionIT {
 
             public class Count implements Job {
                 record Customer(long id, String country) {}
+                record Total(String country, long customers) {}
 
                 public Topology build(JobContext context) {
                     var builder = new StreamsBuilder();
@@ -59,6 +60,7 @@ class RetentionIT {
                             .groupBy((id, customer) -> KeyValue.pair(customer.country(), customer))
                             .count()
                             .toStream()
+                            .mapValues((country, count) -> new Total(country, count))
                             .to("countries");
                     return builder.build();
                 }
@@ -152,7 +154,7 @@ class RetentionIT {
         write("Count.java", COUNT);
         write("crm.yaml", pipeline.formatted("[crm, count]") + "jobs: {count: {source: Count.java}}\n");
         assertThat(apply("crm.yaml")).doesNotContain("reset offsets");
-        awaitRows("copy.db", "SELECT key || value AS row FROM countries ORDER BY 1", "JP1", "NO2");
+        awaitRows("copy.db", "SELECT country || customers AS row FROM countries ORDER BY 1", "JP1", "NO2");
 
         terminal.run("bin/millrace delete crm");
         admin.deleteTopics(List.of("crm.customers")).all().get();
