@@ -24,7 +24,8 @@ final class ConnectorFigures {
                 .filter(details -> details.trouble() != null && details.lag() == null)
                 .map(StatusDetails::name)
                 .toList();
-        Map<String, Long> lags = new CommittedLags(worker, () -> unmeasured, LAGS_TIME_MAX).read();
+        Map<String, Long> lags =
+                unmeasured.isEmpty() ? Map.of() : new CommittedLags(worker, () -> unmeasured, LAGS_TIME_MAX).read();
         for (StatusDetails details : all) {
             figures.put(
                     details.name(), of(details.lag() == null ? details.withLag(lags.get(details.name())) : details));
