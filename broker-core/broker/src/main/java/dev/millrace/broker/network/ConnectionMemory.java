@@ -14,7 +14,12 @@ final class ConnectionMemory {
     private final RequestMemory.Reader reader;
     private RequestMemory memory;
     private long bytes;
+
+    /** The part of {@link #bytes} that is no overdraft. */
+    private long bytesCounted;
+
     private long bytesReceived;
+    private boolean hasPlace;
     private @Nullable Object overdraftRequest;
 
     ConnectionMemory(RequestMemory memory, RequestMemory.Reader reader) {
@@ -24,9 +29,11 @@ final class ConnectionMemory {
 
     /** Updates the number of bytes that the connection holds. */
     void set(long bytesNow) {
-        if (bytesNow != bytes) {
-            long change = bytesNow - bytes;
-            bytes = bytesNow;
+        bytes = bytesNow;
+        long counted = memory.hasOverdraft(reader) ? Math.min(bytesNow, bytesCounted) : bytesNow;
+        if (counted != bytesCounted) {
+            long change = counted - bytesCounted;
+            bytesCounted = counted;
             memory.change(change);
         }
     }
@@ -45,12 +52,16 @@ final class ConnectionMemory {
         bytesReceived += count;
     }
 
+    /** Returns the memory into which the connection's buffer may grow. */
     long bytesFree() {
-        return memory.bytesFree();
+        // A buffer that grew by each read alone would be copied as often.
+        return memory.isOverdrawing(reader) ? Long.MAX_VALUE : memory.bytesFree();
     }
 
     boolean mayRead(boolean partialRequest) {
-        return memory.mayRead(reader, bytes, partialRequest);
+        boolean mayRead = memory.mayRead(reader, bytes, partialRequest);
+        hasPlace |= !mayRead;
+        return mayRead;
     }
 
     boolean isOverdrawing() {
@@ -59,6 +70,10 @@ final class ConnectionMemory {
 
     /** A request has arrived completely; it holds memory until {@link #onReleased}. */
     void onRequestComplete(Object request) {
+        if (hasPlace) {
+            hasPlace = false;
+            memory.giveUpPlace(reader);
+        }
         if (overdraftRequest == null && memory.isOverdrawing(reader)) {
             memory.spendOverdraft(reader);
             overdraftRequest = request;
@@ -76,6 +91,7 @@ final class ConnectionMemory {
         if (overdraftRequest == request) {
             overdraftRequest = null;
             memory.endOverdraft(reader);
+            set(bytes);
         }
     }
 

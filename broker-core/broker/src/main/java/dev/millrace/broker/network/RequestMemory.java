@@ -2,7 +2,7 @@ package dev.millrace.broker.network;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * others.
  *
  * <p>A request larger than its connection's share needs the overdraft, which one connection at a time can have, until
- * its request is complete and answered. Any thread.
+ * its request is complete and answered. The overdraft lies outside the budget, so the others keep their shares. It goes to
+ * the oldest and the newest waiting request in turn: a crowd that has stopped sending can't hold up either. Any thread.
  */
 final class RequestMemory {
 
@@ -41,16 +42,19 @@ final class RequestMemory {
     private final long bytesMax;
     private final AtomicLong bytesHeld = new AtomicLong();
 
-    /** Readers that must wait, in order of their first refusal. */
-    private final Map<Reader, Waiting> waiting = new LinkedHashMap<>();
+    private final Map<Reader, Waiting> waiting = new HashMap<>();
 
-    /** The same readers, ordered by the bytes they hold. */
+    /** The order of the incomplete requests that have had to wait. A request keeps its place when it may read some more. */
+    private final Map<Reader, Long> places = new HashMap<>();
+
+    /** The waiting readers, ordered by the bytes they hold. */
     private final TreeSet<Waiting> byBytes =
             new TreeSet<>(Comparator.comparingLong(Waiting::bytes).thenComparingLong(Waiting::order));
 
     private volatile long leastBytesWaiting = Long.MAX_VALUE;
     private volatile @Nullable Reader overdrawing;
     private boolean overdraftSpent;
+    private boolean newestIsNext;
     private long refused;
 
     RequestMemory(long bytesMax) {
@@ -115,7 +119,7 @@ final class RequestMemory {
             if (isOverdrawing(reader)) {
                 return true;
             }
-            Waiting one = new Waiting(reader, bytes, partialRequest, refused++);
+            Waiting one = new Waiting(reader, bytes, partialRequest, places.computeIfAbsent(reader, any -> refused++));
             waiting.put(reader, one);
             byBytes.add(one);
             leastBytesWaiting = byBytes.first().bytes();
@@ -154,18 +158,29 @@ final class RequestMemory {
         }
     }
 
-    /** Passes the overdraft to the reader that has waited longest, once the request that needed it is released. */
+    boolean hasOverdraft(Reader reader) {
+        return overdrawing == reader;
+    }
+
+    /** The reader's request has had to wait, and is complete. */
+    synchronized void giveUpPlace(Reader reader) {
+        places.remove(reader);
+    }
+
+    /** Passes the overdraft on, once the request that needed it is released. */
     void endOverdraft(Reader reader) {
         Reader next;
         synchronized (this) {
             if (overdrawing != reader) {
                 return;
             }
+            Comparator<Waiting> byAge = Comparator.comparingLong(Waiting::order);
             next = waiting.values().stream()
                     .filter(Waiting::partialRequest)
+                    .min(newestIsNext ? byAge.reversed() : byAge)
                     .map(Waiting::reader)
-                    .findFirst()
                     .orElse(null);
+            newestIsNext = next != null && !newestIsNext;
             overdrawing = next;
             overdraftSpent = false;
             if (next != null) {
@@ -181,6 +196,7 @@ final class RequestMemory {
     void leave(Reader reader) {
         synchronized (this) {
             removeWaiter(reader);
+            places.remove(reader);
         }
         endOverdraft(reader);
     }

@@ -687,7 +687,9 @@ class ConnectionTest {
             receive(request);
             assertThat(waiting).containsOnlyKeys(1);
             assertThat(reads).isEqualTo(1);
-            assertThat(memory.bytesHeld()).isGreaterThan(MEMORY_BYTES_MAX + 5_000);
+            assertThat(memory.bytesHeld())
+                    .as("the overdraft lies outside the budget")
+                    .isBetween(MEMORY_BYTES_MAX + 1_000L, MEMORY_BYTES_MAX + 2_000L);
 
             answer(1, new ProduceResponseData());
             assertThat(sentIds()).containsExactly(1);

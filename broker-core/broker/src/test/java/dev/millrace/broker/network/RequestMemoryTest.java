@@ -1,5 +1,9 @@
 package dev.millrace.broker.network;
 
+import java.util.Set;
+import java.util.HashSet;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -109,6 +113,17 @@ class RequestMemoryTest {
         }
 
         @Test
+        void passes_the_overdraft_to_the_oldest_and_the_newest_request_in_turn() {
+            RequestMemory.Reader fourth = () -> resumed.add("fourth");
+            List.of(first, second, third, fourth).forEach(reader -> memory.mayRead(reader, 200, true));
+            memory.mayRead(third, 300, true);
+
+            List.of(first, second, fourth).forEach(memory::leave);
+
+            assertThat(resumed).containsExactly("second", "fourth", "third");
+        }
+
+        @Test
         void passes_the_overdraft_on_when_its_reader_leaves() {
             memory.mayRead(first, 200, true);
             memory.mayRead(second, 200, true);
@@ -145,6 +160,38 @@ class RequestMemoryTest {
             share.set(70);
             share.set(30);
             assertThat(memory.bytesHeld()).isEqualTo(30);
+        }
+
+        @Test
+        void leaves_the_others_their_shares_during_its_overdraft() {
+            share.set(600);
+            share.mayRead(true);
+
+            share.set(5_000);
+
+            assertThat(memory.mayRead(second, 399, true)).isTrue();
+            share.set(0);
+            assertThat(memory.bytesHeld()).isZero();
+        }
+
+        @Test
+        void copies_a_request_a_few_times_during_its_overdraft() {
+            var frames = new FrameReader(Integer.MAX_VALUE, UnpooledByteBufAllocator.DEFAULT);
+            Set<Long> capacities = new HashSet<>();
+            memory.change(1_000);
+            frames.add(Unpooled.buffer().writeInt(1_000_000));
+
+            for (int read = 0; read < 1_000; read++) {
+                frames.setMemoryFree(share.bytesFree());
+                frames.add(Unpooled.wrappedBuffer(new byte[512]));
+                assertThat(frames.next()).isNull();
+                share.set(frames.bytesHeld());
+                assertThat(share.mayRead(true)).isTrue();
+                capacities.add(frames.bytesHeld());
+            }
+
+            assertThat(capacities).hasSizeLessThan(10);
+            frames.close();
         }
 
         @Test
