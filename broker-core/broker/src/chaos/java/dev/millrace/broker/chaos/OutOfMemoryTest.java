@@ -112,7 +112,7 @@ class OutOfMemoryTest {
 
     private static List<String> haltsIn(Path output) throws IOException {
         try (var lines = Files.lines(output)) {
-            return lines.filter(line -> line.contains("The process halts, for an Error"))
+            return lines.filter(line -> line.contains("Halting the process after a fatal error"))
                     .toList();
         }
     }
