@@ -1,5 +1,6 @@
 package dev.millrace.layout;
 
+import java.util.stream.Stream;
 import dev.millrace.console.layout.Layout;
 import dev.millrace.console.layout.Layout.Point;
 import dev.millrace.console.layout.LayoutAlgorithm;
@@ -30,6 +31,9 @@ public final class LayeredLayout implements LayoutAlgorithm {
     /** Room for the outline of a focused node. */
     private static final double PADDING = 6;
 
+    /** With more edges beyond one for each node, keeping the order of the shape can take half a minute. */
+    private static final int EXTRA_EDGES_MAX = 100;
+
     static {
         LayoutMetaDataService.getInstance().registerLayoutMetaDataProviders(new LayeredMetaDataProvider());
     }
@@ -37,6 +41,10 @@ public final class LayeredLayout implements LayoutAlgorithm {
     @Override
     public Layout arrange(Shape shape) {
         ElkNode graph = emptyGraph();
+        if (isTangled(shape)) {
+            graph.setProperty(LayeredOptions.CONSIDER_MODEL_ORDER_STRATEGY, OrderingStrategy.NONE);
+            graph.setProperty(LayeredOptions.THOROUGHNESS, 1);
+        }
         List<ElkNode> nodes = new ArrayList<>();
         for (Shape.Size size : shape.nodes()) {
             ElkNode node = ElkGraphUtil.createNode(graph);
@@ -52,6 +60,14 @@ public final class LayeredLayout implements LayoutAlgorithm {
                 (int) Math.ceil(graph.getHeight()),
                 nodes.stream().map(node -> Point.of(node.getX(), node.getY())).toList(),
                 edges.stream().map(edge -> points(edge.getSections().get(0))).toList());
+    }
+
+    private static boolean isTangled(Shape shape) {
+        long connected = shape.edges().stream()
+                .flatMap(edge -> Stream.of(edge.from(), edge.to()))
+                .distinct()
+                .count();
+        return shape.edges().size() > connected + EXTRA_EDGES_MAX;
     }
 
     private static ElkNode emptyGraph() {

@@ -1,5 +1,7 @@
 package dev.millrace.layout;
 
+import java.util.stream.Stream;
+import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,6 +46,16 @@ class LayeredLayoutTest {
                         .edges())
                 .hasSize(3);
         assertThat(layouts.of(shape(0)).nodes()).isEmpty();
+    }
+
+    @Test
+    void arranges_a_tangled_graph() {
+        var random = new Random(1);
+        Edge[] edges = Stream.generate(() -> new Edge(random.nextInt(30), random.nextInt(30)))
+                .limit(600)
+                .toArray(Edge[]::new);
+
+        assertThat(layouts.of(shape(30, edges)).nodes()).hasSize(30).doesNotHaveDuplicates();
     }
 
     @Test

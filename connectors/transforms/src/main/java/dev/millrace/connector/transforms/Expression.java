@@ -90,6 +90,8 @@ final class Expression {
                     e);
         } catch (CelEvaluationException e) {
             throw new IllegalArgumentException("'" + text + "': " + e.getMessage(), e);
+        } catch (StackOverflowError e) { // CEL's own limit on the depth assumes a larger stack.
+            throw new IllegalArgumentException("The expression is nested too deeply: use fewer brackets");
         }
     }
 

@@ -77,6 +77,12 @@ class ExpressionFilterTest {
     }
 
     @Test
+    void refuses_an_expression_that_is_too_deep_for_the_stack() {
+        assertThatThrownBy(() -> Expression.condition("&a [*a,".repeat(10_000)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
     void keeps_a_tombstone_unless_the_condition_decides_against_it() {
         assertThat(keeps("value.id > 1", null)).isTrue();
         assertThat(keeps("value != null && value.id > 1", null)).isFalse();

@@ -1,5 +1,6 @@
 package dev.millrace.broker.request.security;
 
+import java.util.List;
 import dev.millrace.broker.request.AccessRule;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
@@ -42,7 +43,13 @@ final class DescribeUserScramCredentialsHandler
 
     @Override
     public AccessRule<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponseData> rule() {
-        return AccessRule.cluster(AclOperation.DESCRIBE);
+        return (request, rights, callback, next) -> {
+            if (request.body().data().users() == null) {
+                request.body().data().setUsers(List.of()); // Kafka's error response fails without a list.
+            }
+            rights.requireOnCluster(AclOperation.DESCRIBE);
+            next.handle(request, callback);
+        };
     }
 
     @Override

@@ -57,6 +57,8 @@ public final class AvroSchema {
             throw e;
         } catch (RuntimeException e) { // Avro also answers bad input with NullPointerException and others.
             throw refusal(e, budget);
+        } catch (StackOverflowError e) { // Avro's parser recurses before the depth can be checked.
+            throw budget.tooDeep();
         }
     }
 

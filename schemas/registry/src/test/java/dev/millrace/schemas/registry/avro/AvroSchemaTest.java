@@ -20,6 +20,7 @@ class AvroSchemaTest {
         assertThat(parse(arrays(100)).reading(parse(arrays(100))).problems()).isEmpty();
         for (String deep : List.of(
                 arrays(101),
+                arrays(990),
                 arrays(20_000),
                 union(5_000, i -> record("R" + i, field("f", i == 0 ? "'int'" : "'R" + (i - 1) + "'"))),
                 union(5_000, i -> record("R" + i, field("f", i == 4_999 ? "'int'" : "'R" + (i + 1) + "'"))))) {
