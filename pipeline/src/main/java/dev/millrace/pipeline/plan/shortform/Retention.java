@@ -80,10 +80,16 @@ final class Retention {
     private TopicKind ofSource(Topics topics, RecordKeys keys) {
         return switch (keys) {
             case NONE -> ofEvents(topics, TopicKind.EVENTS);
-            case PRIMARY -> TopicKind.ROWS;
+            case PRIMARY -> isShared(topics) ? unlessEachCounts(topics, TopicKind.ROWS) : TopicKind.ROWS;
             case NAMED -> unlessEachCounts(topics, TopicKind.TABLE);
             case OPTIONAL -> unlessEachCounts(topics, TopicKind.ROWS);
         };
+    }
+
+    /** Rows of different tables may have equal keys. A source that routes its records may merge its own tables. */
+    private boolean isShared(Topics topics) {
+        return topics.equals(Topics.ANY)
+                || written.stream().filter(each -> each.topics().overlaps(topics)).count() > 1;
     }
 
     /** A job may take the keys of its table from the values, so the keys of the topic say nothing. */

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -59,6 +60,19 @@ class RetentionTest {
                         "sources: {shop: {url: 'jdbc:sqlite:a.db', tables: [a]}}\nsinks: {out: {path: out/}}"))
                 .isEqualTo(TopicKind.ROWS);
         assertThat(createdBy("job-shop", "sources: {shop: {url: 'jdbc:sqlite:a.db'}}\n" + TO_DATABASE))
+                .isEqualTo(TopicKind.ROWS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shop: {url: 'jdbc:sqlite:a.db', tables: [a], key: customer}",
+                "shop: {url: 'jdbc:sqlite:a.db', tables: [a]}, us: {url: 'jdbc:sqlite:us.db', tables: [a], topic: shop}"
+            })
+    void different_rows_with_equal_keys_stay_for_a_sink_that_appends(String sources) throws IOException {
+        assertThat(kind("shop.a", "sources: {%s}\nsinks: {out: {path: out/}}".formatted(sources)))
+                .isEqualTo(TopicKind.ARCHIVE);
+        assertThat(kind("shop.a", "sources: {%s}\n".formatted(sources) + TO_DATABASE))
                 .isEqualTo(TopicKind.ROWS);
     }
 

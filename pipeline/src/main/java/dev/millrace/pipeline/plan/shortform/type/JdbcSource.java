@@ -96,7 +96,8 @@ final class JdbcSource implements SourceType {
 
     @Override
     public RecordKeys recordKeys(Map<String, String> config) {
-        return RecordKeys.PRIMARY.after(config);
+        boolean named = !config.getOrDefault("pk.fields", "").isBlank();
+        return (named ? RecordKeys.OPTIONAL : RecordKeys.PRIMARY).after(config);
     }
 
     @Override
