@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import java.util.function.LongConsumer;
 import dev.millrace.connect.health.Vitals;
 import java.util.Iterator;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class WorkerSourceTask implements WorkerTask {
     private final SourceDelivery delivery;
     private final TopicEnsurer topics;
     private final TopicsInUse topicsInUse;
+    private final LongConsumer topicCheck;
     private final Vitals vitals;
 
     private @Nullable Iterator<SourceRecord> batch;
@@ -37,25 +39,29 @@ public final class WorkerSourceTask implements WorkerTask {
     private boolean paused;
     private boolean pollFailed;
 
+    /** @param topicCheck gets the time before each step */
     public WorkerSourceTask(
             SourceTaskSettings settings,
             Transformations<SourceRecord> transformations,
             Converters converters,
             SourceDelivery delivery,
             TopicEnsurer topics,
-            TopicsInUse topicsInUse) {
+            TopicsInUse topicsInUse,
+            LongConsumer topicCheck) {
         this.settings = settings;
         this.transformations = transformations;
         this.converters = converters;
         this.delivery = delivery;
         this.topics = topics;
         this.topicsInUse = topicsInUse;
+        this.topicCheck = topicCheck;
         this.vitals = settings.counters().vitals();
     }
 
     @Override
     public long step(long nowMs, boolean pause) {
         delivery.throwIfFailed();
+        topicCheck.accept(nowMs);
         if (pause) {
             if (!paused && batch == null) {
                 delivery.pause(nowMs);

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.worker.storage.StatusStore;
+import org.apache.kafka.common.Uuid;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -128,6 +130,10 @@ final class OffsetRequests {
         try (SourceOffsets offsets = stores.offsets(connector, config)) {
             offsets.write(changes);
         }
+        // The user has decided where the source continues, so its topics count as they are.
+        StatusStore statuses = storage.statuses();
+        statuses.topics(connector)
+                .forEach(topic -> statuses.putTopicId(storage.log(), connector, topic, Uuid.ZERO_UUID));
         return said(done, confirmed);
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import org.apache.kafka.clients.consumer.Consumer;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
@@ -225,6 +226,11 @@ public final class RunningWorker implements AutoCloseable {
     /** The caller closes the result. */
     public TopicKinds topicKinds() {
         return new TopicKinds(admin(), () -> RecordClients.reader(config.consumerSettings()));
+    }
+
+    /** Returns a consumer for the group of a sink or job, which commits nothing. The caller closes it. */
+    public Consumer<byte[], byte[]> visitorOf(String group) {
+        return RecordClients.visitor(config.consumerSettings(), group);
     }
 
     /** Returns the admin client for the worker's own topics. */

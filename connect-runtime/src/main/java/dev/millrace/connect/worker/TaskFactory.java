@@ -1,5 +1,8 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import org.apache.kafka.common.Uuid;
+import java.util.function.LongConsumer;
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Desired;
@@ -210,7 +213,7 @@ final class TaskFactory implements TaskThread.Parts {
         thread.counters().declareTopics(topicList(ofTask, "topics"));
         thread.counters().declareRemaining(remaining(ofTask));
         WorkerSourceTask workerTask = new WorkerSourceTask(
-                settings, transformations, converters, delivery, topics, topicsInUse(owner.task()));
+                settings, transformations, converters, delivery, topics, topicsInUse(owner.task()), topicCheck(owner, thread));
         try {
             if (exactlyOnce) {
                 new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
@@ -351,6 +354,24 @@ final class TaskFactory implements TaskThread.Parts {
                 statuses.putTopic(log, task, topic, clock.millis());
             }
         };
+    }
+
+    /** The first task watches the topics of all. Those of bad records may be deleted without a loss. */
+    private LongConsumer topicCheck(Clients.Owner owner, TaskThread thread) {
+        if (owner.task().task() != 0 || clients.writesElsewhere(owner)) {
+            return nowMs -> {};
+        }
+        String connector = owner.task().connector();
+        var watch = new SourceTopicWatch(
+                admin,
+                () -> {
+                    Map<String, Uuid> ids = statuses.topicIds(connector);
+                    ids.keySet().removeAll(DeadLetterSettings.topicsOfMalformedInput(owner.config()));
+                    return ids;
+                },
+                (topic, id) -> statuses.putTopicId(log, connector, topic, id));
+        thread.showWarnings(watch::warnings);
+        return watch::check;
     }
 
     /** Reads the metric by which a source task can tell whether it has more to read. */

@@ -52,7 +52,8 @@ final class SourceHarness {
                 new Converters(keys, values, new SimpleHeaderConverter()),
                 delivery,
                 ensured::add,
-                topicsInUse::add);
+                topicsInUse::add,
+                nowMs -> {});
     }
 
     void transform(Transformation<SourceRecord> transformation) {

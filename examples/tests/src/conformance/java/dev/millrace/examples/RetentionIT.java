@@ -1,5 +1,7 @@
 package dev.millrace.examples;
 
+import dev.millrace.testing.Patience;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -67,11 +69,30 @@ class RetentionIT {
             }
             """;
 
+    private static final String SUM = """
+            import dev.millrace.streams.*;
+            public class Sum implements Job {
+                record Sale(String shop) {}
+                record Total(String shop, long sales) {}
+                public Topology build(JobContext context) {
+                    var builder = new StreamsBuilder();
+                    builder.stream("sales", Sale.class)
+                            .groupBy((key, sale) -> sale.shop())
+                            .count()
+                            .toStream()
+                            .mapValues((shop, count) -> new Total(shop, count))
+                            .to("sums");
+                    return builder.build();
+                }
+            }
+            """;
+
     @TempDir
     static Path folder;
 
     private static Terminal terminal;
     private static Command server;
+    private static String brokers;
     private static Admin admin;
 
     @BeforeAll
@@ -87,13 +108,16 @@ class RetentionIT {
                                 "log.initial.task.delay.ms=0",
                                 "log.segment.delete.delay.ms=0",
                                 "group.initial.rebalance.delay.ms=0",
+                                "offsets.retention.minutes=1",
+                                "offsets.retention.check.interval.ms=1000",
                                 "offsets.topic.num.partitions=1",
                                 "transaction.state.log.num.partitions=1")
                         .map(setting -> " --override " + setting)
                         .collect(Collectors.joining()));
         server.awaitOutput("millrace ready");
         terminal.export("MILLRACE_URL", "http://127.0.0.1:" + (port + 1));
-        admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port));
+        brokers = "127.0.0.1:" + port;
+        admin = Admin.create(Map.of("bootstrap.servers", brokers));
     }
 
     @AfterAll
@@ -201,6 +225,78 @@ class RetentionIT {
 
         server.awaitResult(() -> assertThat(terminal.run("bin/millrace describe app"))
                 .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps"));
+    }
+
+    @Test
+    void a_stopped_job_keeps_its_offsets_and_says_when_they_are_gone() throws Exception {
+        write("Sum/Sum.java", SUM);
+        write("sales.csv", "shop\na\na\n");
+        write("till.yaml", """
+                name: till
+                topics: {sales: {config: {retention.ms: -1}}}
+                sources: {sales: {path: sales.csv, follow: true}}
+                jobs: {sum: {source: Sum/Sum.java}}
+                sinks: {store: {url: "jdbc:sqlite:till.db"}}
+                """);
+        apply("till.yaml");
+        awaitRows("till.db", "SELECT sales AS row FROM sums", "2");
+
+        terminal.run("bin/millrace stop till-sum");
+        var sales = new TopicPartition("sales", 0);
+        admin.alterConsumerGroupOffsets("stranger", Map.of(sales, new OffsetAndMetadata(1)))
+                .all()
+                .get();
+        await().atMost(Patience.LIMIT.plusMinutes(1))
+                .until(() -> admin.listConsumerGroupOffsets("stranger")
+                        .partitionsToOffsetAndMetadata()
+                        .get()
+                        .isEmpty());
+        Files.writeString(folder.resolve("sales.csv"), "b\n", APPEND);
+        terminal.run("bin/millrace resume till-sum");
+
+        awaitRows("till.db", "SELECT shop || sales AS row FROM sums ORDER BY 1", "a2", "b1");
+        assertThat(terminal.run("bin/millrace describe till")).doesNotContain("twice");
+
+        terminal.run("bin/millrace stop till-sum");
+        await().ignoreExceptions()
+                .untilAsserted(() ->
+                        admin.deleteConsumerGroups(List.of("till-sum")).all().get());
+        terminal.run("bin/millrace resume till-sum");
+
+        server.awaitResult(
+                () -> assertThat(terminal.run("bin/millrace describe till")).contains("may count records twice"));
+    }
+
+    @Test
+    void a_running_source_reports_its_deleted_topic_until_apply_has_loaded_it_again() throws Exception {
+        write("parts.csv", "id\n1\n2\n");
+        write("stock.yaml", """
+                name: stock
+                sources: {parts: {path: parts.csv, key: id, follow: true}}
+                sinks: {store: {url: "jdbc:sqlite:stock.db"}}
+                """);
+        apply("stock.yaml");
+        awaitRows("stock.db", "SELECT count(*) AS row FROM parts", "2");
+        String id = admin.describeTopics(List.of("parts"))
+                .allTopicNames()
+                .get()
+                .get("parts")
+                .topicId()
+                .toString();
+        server.awaitResult(() ->
+                assertThat(terminal.run("bin/millrace tail connect-status --from-beginning --bootstrap-servers " + brokers)).contains(id));
+
+        admin.deleteTopics(List.of("parts")).all().get();
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("stock.db")).useHandle(handle -> handle.execute("DELETE FROM parts"));
+        Files.writeString(folder.resolve("parts.csv"), "3\n", APPEND);
+
+        await().ignoreExceptions().until(() -> offset("parts", OffsetSpec.latest()) > 0);
+        server.awaitResult(
+                () -> assertThat(terminal.run("bin/millrace describe stock")).contains("Topic parts was deleted"));
+        assertThat(apply("stock.yaml")).contains("reset offsets of stock-parts: done");
+        awaitRows("stock.db", "SELECT count(*) AS row FROM parts", "3");
+        assertThat(terminal.run("bin/millrace describe stock")).doesNotContain("Topic parts was deleted");
+        assertThat(apply("stock.yaml")).doesNotContain("reset offsets");
     }
 
     private static String clicks(int first, int count) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repeats an {@link ExpiryRound} on a thread of its own, on the first worker of a group. Rounds are frequent after a change of the
- * connectors, when new topics get their first rows, and then become rare.
+ * connectors, when new topics get their first rows, and then become rare. The {@link OffsetRenewal} is repeated there too.
  */
 public final class Expiry implements AutoCloseable {
 
@@ -33,6 +33,9 @@ public final class Expiry implements AutoCloseable {
     /** A short run is spared the work, as a broker spares it. */
     private static final long RUN_DELAY_MS = 30_000;
 
+    /** By then the parts have joined their groups, and a broker that has started too has not yet looked for old offsets. */
+    private static final long FIRST_RENEWAL_MS_MAX = 300_000;
+
     private final ConnectWorker worker;
     private final List<Subscriber> ofRun;
     private final InstantSource clock = InstantSource.system();
@@ -44,6 +47,9 @@ public final class Expiry implements AutoCloseable {
     private long planVersion = -1;
     private long pauseMs;
     private long waitedMs;
+
+    /** 0 until the brokers' retention is known. */
+    private long renewalMs;
 
     private Expiry(ConnectWorker worker, List<Subscriber> ofRun, long delayMs) {
         this.worker = worker;
@@ -73,7 +79,14 @@ public final class Expiry implements AutoCloseable {
                 pauseMs = PAUSE_MS_MIN;
             }
             waitedMs += PAUSE_MS_MIN;
-            if (waitedMs >= pauseMs && !plan.connectors().isEmpty() && isFirst(running)) {
+            if (plan.connectors().isEmpty() || !isFirst(running)) {
+                return;
+            }
+            // A run ends when one of its parts does.
+            if (running.localDeployment() == null && clock.millis() >= renewalMs) {
+                renew(running);
+            }
+            if (waitedMs >= pauseMs) {
                 waitedMs = 0;
                 pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
                 round(running);
@@ -89,6 +102,20 @@ public final class Expiry implements AutoCloseable {
         List<String> workers = List.copyOf(running.workers());
         return !workers.isEmpty()
                 && Collections.min(workers).equals(worker.settings().workerId());
+    }
+
+    private void renew(RunningWorker running) {
+        var renewal = new OffsetRenewal(running.admin(), running::visitorOf);
+        long intervalMs = renewal.retentionMs() / ROUNDS_PER_RETENTION;
+        if (renewalMs == 0) {
+            renewalMs = clock.millis() + Math.min(intervalMs, FIRST_RENEWAL_MS_MAX);
+            return;
+        }
+        renewalMs = clock.millis() + intervalMs;
+        renewal.renew(Scope.of(worker, ofRun).readers().stream()
+                .map(Subscriber::group)
+                .distinct()
+                .toList());
     }
 
     private void round(RunningWorker running) {

@@ -7,11 +7,26 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** Notes the input that was deleted before an application read it. Numbers include transaction markers. Thread-safe. */
+/** Notes the input that was deleted before an application read it, or that it reads again. Numbers include transaction markers. Thread-safe. */
 public final class InputGaps {
 
     private final Map<String, Long> lost = new ConcurrentSkipListMap<>();
     private final Map<String, Map<Integer, Long>> beginnings = new ConcurrentSkipListMap<>();
+
+    private volatile boolean hasOffsets;
+    private volatile boolean hasStateWithoutOffsets;
+
+    /** Notes that the application's group has committed offsets. */
+    public void onOffsets() {
+        hasOffsets = true;
+    }
+
+    /** Notes that a task begins with state of an earlier run. */
+    public void onState() {
+        if (!hasOffsets) {
+            hasStateWithoutOffsets = true;
+        }
+    }
 
     /** Notes records after the application's position that are gone. */
     public void onLost(String topic, long records) {
@@ -44,6 +59,10 @@ public final class InputGaps {
                         + " offsets of their source to load them again",
                 starts.values().stream().mapToLong(Long::longValue).sum(),
                 topic)));
+        if (hasStateWithoutOffsets) {
+            lines.add("The job has kept its state, but its offsets were reset or have expired, so it may count records twice:"
+                    + " give it another application.id to compute again");
+        }
         return lines;
     }
 }

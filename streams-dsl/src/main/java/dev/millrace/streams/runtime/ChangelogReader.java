@@ -176,6 +176,7 @@ final class ChangelogReader implements AutoCloseable {
         if (!records.isEmpty()) {
             restoration.store.restore(records);
             engine.counters().restored.add(records.size());
+            engine.inputGaps().onState();
         }
     }
 
@@ -196,6 +197,9 @@ final class ChangelogReader implements AutoCloseable {
             long start = restoration.table == null
                     ? extent.start()
                     : restoration.table.resume(extent, System.currentTimeMillis());
+            if (start > extent.start()) {
+                engine.inputGaps().onState();
+            }
             consumer.seek(each.getKey(), start);
             restoration.end = extent.end();
             restoration.positioned = true;

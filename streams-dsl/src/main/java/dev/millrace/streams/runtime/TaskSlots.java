@@ -293,6 +293,7 @@ final class TaskSlots {
             if (offset != null) {
                 consumer.seek(partition, offset);
                 slot.onCommitted(partition, offset);
+                engine.inputGaps().onOffsets();
             } else {
                 offsetReset.apply(new NoOffsetForPartitionException(partition));
             }

@@ -31,6 +31,17 @@ public final class RecordClients {
 
     /** Creates a consumer that joins no group, commits nothing and creates no topic. */
     public static Consumer<byte[], byte[]> reader(Map<String, Object> configured) {
+        return ClientFactory.consumer(readerSettings(configured));
+    }
+
+    /** Returns a member of a classic group that commits nothing. */
+    public static Consumer<byte[], byte[]> visitor(Map<String, Object> configured, String group) {
+        Map<String, Object> settings = readerSettings(configured);
+        settings.put(ConsumerConfig.GROUP_ID_CONFIG, group);
+        return ClientFactory.consumer(settings);
+    }
+
+    private static Map<String, Object> readerSettings(Map<String, Object> configured) {
         Map<String, Object> settings = new HashMap<>(configured);
         settings.keySet().removeIf(name -> name.startsWith("group.") || name.equals(ConsumerConfig.CLIENT_ID_CONFIG));
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -38,6 +49,6 @@ public final class RecordClients {
         settings.put(ConsumerConfig.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20); // Closing waits for the last fetch.
-        return ClientFactory.consumer(settings);
+        return settings;
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.deployment;
 
+import dev.millrace.connect.worker.client.AdminTopicIds;
+import org.apache.kafka.common.Uuid;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.Problem;
@@ -128,6 +130,7 @@ final class Repairs implements Repair.Finder {
         if (!withDefaults.isEmpty()) {
             established.removeAll(new DeclaredTopics(admin).neverWritten(withDefaults));
         }
+        established.removeAll(replaced(source.connector(), established));
         Map<String, String> config = Objects.requireNonNull(source.after()).config();
         var reload =
                 new SourceReload(worker, source.connector(), config, new StaleOffsets(config, claims, established));
@@ -148,5 +151,16 @@ final class Repairs implements Repair.Finder {
                 "the topic that had its rows is gone, so it reads " + what + " again: a target without keys, or a job"
                         + " that has kept its state, gets those rows a second time"));
         return Optional.of(new Repair("reset offsets of " + source.connector(), true, reload::begin, reload::end));
+    }
+
+    /** Returns the topics that are others than those of the same names that the source has written to. */
+    private Set<String> replaced(String source, Set<String> topics) {
+        Map<String, Uuid> written = worker.worker().storage().statuses().topicIds(source);
+        written.entrySet()
+                .removeIf(topic ->
+                        !topics.contains(topic.getKey()) || topic.getValue().equals(Uuid.ZERO_UUID));
+        Map<String, Uuid> present = new AdminTopicIds(() -> admin).idsOf(written.keySet());
+        present.entrySet().removeAll(written.entrySet());
+        return present.keySet();
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.storage;
 
+import org.apache.kafka.common.Uuid;
+import java.util.HashMap;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,10 @@ public final class StatusStore implements StorageLog.Reader {
     private final String workerId;
     private final Map<String, Status> connectors = new ConcurrentHashMap<>();
     private final Map<TaskId, Status> tasks = new ConcurrentHashMap<>();
-    private final Map<String, Set<String>> topicsByConnector = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, TopicUse>> topicsByConnector = new ConcurrentHashMap<>();
+
+    /** @param id a field of Millrace's own, which Kafka Connect ignores; {@link Uuid#ZERO_UUID} without it */
+    private record TopicUse(int task, long discoveredMs, Uuid id) {}
 
     /**
      * The state of a connector or task.
@@ -100,11 +104,22 @@ public final class StatusStore implements StorageLog.Reader {
     }
 
     public Set<String> topics(String connector) {
-        return new TreeSet<>(topicsByConnector.getOrDefault(connector, Set.of()));
+        return new TreeSet<>(usesOf(connector).keySet());
     }
 
     public boolean usesTopic(String connector, String used) {
-        return topicsByConnector.getOrDefault(connector, Set.of()).contains(used);
+        return usesOf(connector).containsKey(used);
+    }
+
+    /** Returns a source's topics with the ids that they had when it wrote to them; {@link Uuid#ZERO_UUID} if that is not known. */
+    public Map<String, Uuid> topicIds(String connector) {
+        Map<String, Uuid> ids = new HashMap<>();
+        usesOf(connector).forEach((used, use) -> ids.put(used, use.id()));
+        return ids;
+    }
+
+    private Map<String, TopicUse> usesOf(String connector) {
+        return topicsByConnector.getOrDefault(connector, Map.of());
     }
 
     public void put(
@@ -123,13 +138,28 @@ public final class StatusStore implements StorageLog.Reader {
     }
 
     public void putTopic(StorageLog log, TaskId task, String used, long nowMs) {
+        putTopic(log, task.connector(), used, new TopicUse(task.task(), nowMs, Uuid.ZERO_UUID));
+    }
+
+    /** Changes the id of a topic that the connector uses. */
+    public void putTopicId(StorageLog log, String connector, String used, Uuid id) {
+        TopicUse use = usesOf(connector).get(used);
+        if (use != null && !use.id().equals(id)) {
+            putTopic(log, connector, used, new TopicUse(use.task(), use.discoveredMs(), id));
+        }
+    }
+
+    private void putTopic(StorageLog log, String connector, String used, TopicUse use) {
         ObjectNode value = JSON.createObjectNode();
-        value.putObject("topic")
+        ObjectNode fields = value.putObject("topic")
                 .put("name", used)
-                .put("connector", task.connector())
-                .put("task", task.task())
-                .put("discoverTimestamp", nowMs);
-        append(log, TOPIC + used + TOPIC_OF + task.connector(), write(value));
+                .put("connector", connector)
+                .put("task", use.task())
+                .put("discoverTimestamp", use.discoveredMs());
+        if (!use.id().equals(Uuid.ZERO_UUID)) {
+            fields.put("id", use.id().toString());
+        }
+        append(log, TOPIC + used + TOPIC_OF + connector, write(value));
     }
 
     public void remove(StorageLog log, WorkId id) {
@@ -200,16 +230,23 @@ public final class StatusStore implements StorageLog.Reader {
             }
         } else if (key.startsWith(TOPIC) && key.contains(TOPIC_OF)) {
             int split = key.lastIndexOf(TOPIC_OF);
-            keepTopic(key.substring(split + TOPIC_OF.length()), key.substring(TOPIC.length(), split), value == null);
+            keepTopic(key.substring(split + TOPIC_OF.length()), key.substring(TOPIC.length(), split), value);
         }
     }
 
-    private void keepTopic(String connector, String used, boolean removed) {
-        Set<String> topics = topicsByConnector.computeIfAbsent(connector, c -> new ConcurrentSkipListSet<>());
-        if (removed) {
+    private void keepTopic(String connector, String used, @Nullable JsonNode value) {
+        Map<String, TopicUse> topics = topicsByConnector.computeIfAbsent(connector, c -> new ConcurrentHashMap<>());
+        if (value == null) {
             topics.remove(used);
         } else {
-            topics.add(used);
+            JsonNode use = value.path("topic");
+            String id = use.path("id").asText();
+            topics.put(
+                    used,
+                    new TopicUse(
+                            use.path("task").asInt(),
+                            use.path("discoverTimestamp").asLong(),
+                            id.matches("[\\w-]{22}") ? Uuid.fromString(id) : Uuid.ZERO_UUID));
         }
     }
 

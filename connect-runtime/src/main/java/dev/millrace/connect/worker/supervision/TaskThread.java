@@ -41,6 +41,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
     private volatile boolean pauseWanted;
     private volatile List<String> waitsFor = List.of();
 
+    private volatile Supplier<List<String>> ownWarnings = List::of;
     private volatile @Nullable WorkerTask workerTask;
     private volatile @Nullable AbstractJobTask job;
 
@@ -73,6 +74,12 @@ public final class TaskThread extends PluginThread implements TaskClock {
     /** Makes this task the started instance of a job. */
     public void onJobStarted(AbstractJobTask started) {
         job = started;
+        showWarnings(() -> started.figures().warnings());
+    }
+
+    /** Adds warnings to the task's status, for as long as the supplier returns them. It is called on any thread. */
+    public void showWarnings(Supplier<List<String>> warnings) {
+        ownWarnings = warnings;
     }
 
     /** Returns the instance of a job, once it has started; null in a source or sink. */
@@ -83,11 +90,7 @@ public final class TaskThread extends PluginThread implements TaskClock {
 
     @Override
     List<String> warnings() {
-        AbstractJobTask started = job;
-        return started == null
-                ? super.warnings()
-                : Stream.concat(super.warnings().stream(), started.figures().warnings().stream())
-                        .toList();
+        return Stream.concat(super.warnings().stream(), ownWarnings.get().stream()).toList();
     }
 
     public boolean pauseWanted() {
