@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
@@ -31,6 +32,7 @@ final class TableDiscovery {
     private final Relations relations;
     private final ScanFactory factory;
     private final Set<String> warnings = new HashSet<>();
+    private final Set<QualifiedName> dropped = new HashSet<>();
 
     /** The query's key is null. */
     private final Map<@Nullable QualifiedName, Source> sources = new LinkedHashMap<>();
@@ -111,16 +113,13 @@ final class TableDiscovery {
         Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected, config.tables);
         for (QualifiedName table : List.copyOf(sources.keySet())) {
             if (!topicsOfTables.containsKey(table)) {
-                warn(
-                        "Table " + table
-                                + " is not read, since it is dropped or renamed; restore it, or name its successor in the settings");
-                sources.remove(table);
+                onDropped(Objects.requireNonNull(table));
             }
         }
         List<KafkaException> refusals = new ArrayList<>();
         for (QualifiedName table : selected) {
             if (config.owns(table) && !sources.containsKey(table)) {
-                tryOpen(table, topicsOfTables, refusals).ifPresent(source -> sources.put(table, source));
+                tryOpen(table, topicsOfTables, refusals).ifPresent(source -> onFound(table, source));
             }
         }
         if (!started
@@ -130,6 +129,30 @@ final class TableDiscovery {
                         .isEmpty())) {
             throw refusals.get(0);
         }
+    }
+
+    /** The lack of a table that the user has named is an outage. Others may come and go. */
+    private void onDropped(QualifiedName table) {
+        String message = "Table " + table
+                + " was dropped or renamed, and is not read while it is missing; restore it, or name its successor in the settings";
+        warn(message);
+        if (config.tables.names(table) && !config.readsOnce()) {
+            contact().onRetry(table, message);
+        }
+        sources.remove(table);
+        dropped.add(table);
+    }
+
+    private void onFound(QualifiedName table, Source source) {
+        sources.put(table, source);
+        if (dropped.remove(table)) {
+            contact().onSuccess(table);
+            warn("Table " + table + " is back, and continues at its offset; if it has other rows, reset that offset");
+        }
+    }
+
+    private Contact contact() {
+        return relations.session().database().contact();
     }
 
     private List<QualifiedName> select() {
@@ -150,8 +173,10 @@ final class TableDiscovery {
             }
             warn("No table matches the settings yet, and " + known + "; create one, or correct the lists of tables");
         }
+        if (!started) {
         missing.forEach(name ->
                 warn("Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
+        }
 
         return selected;
     }

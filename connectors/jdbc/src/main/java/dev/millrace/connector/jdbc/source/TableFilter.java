@@ -97,11 +97,16 @@ final class TableFilter {
     }
 
     private boolean selects(QualifiedName table, String type) {
-        boolean isNamed = isByName() || namingPattern(table).isPresent();
+        boolean isNamed = names(table);
         return (isNamed ? ALL_TYPES : types).contains(type)
                 && (included.isEmpty() || included.stream().anyMatch(table::matches))
                 && excluded.stream().noneMatch(table::matches)
                 && (isNamed || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+    }
+
+    /** Returns whether the settings spell out the name of a table that they select. */
+    boolean names(QualifiedName table) {
+        return isByName() || namingPattern(table).isPresent();
     }
 
     private Optional<String> namingPattern(QualifiedName table) {

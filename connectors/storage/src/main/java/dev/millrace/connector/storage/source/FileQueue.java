@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.source;
 
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
@@ -40,6 +41,7 @@ final class FileQueue {
     private final SourceFormat format;
     private final SourceConfig config;
     private final Map<String, String> share;
+    private final Contact contact;
     private final KnownFiles store;
     private final InputFiles input;
     private final FileContents contents;
@@ -57,7 +59,8 @@ final class FileQueue {
      *
      * @param share settings that {@link TaskShare} made
      */
-    FileQueue(SourceFormat format, Map<String, String> share, OffsetStorageReader offsets, InstantSource clock) {
+    FileQueue(SourceFormat format, Map<String, String> share, OffsetStorageReader offsets, InstantSource clock, Contact contact) {
+        this.contact = contact;
         this.format = format;
         this.config = format.config();
         this.share = share;
@@ -106,6 +109,10 @@ final class FileQueue {
             return;
         }
         Set<Location> listed = new LinkedHashSet<>(input.listPresent());
+        input.lostFolder()
+                .ifPresentOrElse(
+                        folder -> contact.onRetry(this, "the folder " + folder + " is gone; restore or mount it"),
+                        () -> contact.onSuccess(this));
         Set<Location> all = new LinkedHashSet<>(listed);
         all.addAll(register.paths());
         List<FileLook> looks = sorted(all);

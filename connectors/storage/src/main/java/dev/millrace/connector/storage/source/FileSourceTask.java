@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.source;
 
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
@@ -74,7 +75,7 @@ public abstract class FileSourceTask extends SourceTask {
     public void start(Map<String, String> settings) {
         SourceFormat format = format(settings);
         config = format.config();
-        FileQueue files = new FileQueue(format, Map.copyOf(settings), context.offsetStorageReader(), Clock.systemUTC());
+        FileQueue files = new FileQueue(format, Map.copyOf(settings), context.offsetStorageReader(), Clock.systemUTC(), Contact.shownIn(() -> context.pluginMetrics()));
         try {
             files.start();
         } catch (IOException | UncheckedIOException e) {

@@ -1,5 +1,7 @@
 package dev.millrace.connector.storage.source.config;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.Glob;
 import dev.millrace.connector.storage.source.file.ManagedTables;
@@ -44,6 +46,7 @@ public final class InputFiles {
     private final InstantSource clock;
     private final ManagedTables tables;
     private final Set<String> namesLeftOut = new HashSet<>(WORK_FOLDERS);
+    private final Set<Location> seenFolders = new TreeSet<>();
 
     /** Creates the search for all files of the settings that are old enough, and were not moved away by the connector. */
     public InputFiles(SourceConfig config, InstantSource clock) {
@@ -101,6 +104,20 @@ public final class InputFiles {
         TreeSet<Location> files = new TreeSet<>();
         entries.forEach(entry -> files.addAll(list(entry)));
         return List.copyOf(files);
+    }
+
+    /** Returns an input folder on a disk that an earlier call has seen, and that is gone. Files may come and go. */
+    public Optional<Location> lostFolder() throws IOException {
+        for (String entry : entries) {
+            Location path = path(entry);
+            if (!path.isRemote()) {
+                Stream.of(path, Glob.isGlob(entry) && !mayExist(entry) ? new Glob(path).root() : path.parent())
+                        .filter(folder -> folder != null && isFolder(folder))
+                        .findFirst()
+                        .ifPresent(seenFolders::add);
+            }
+        }
+        return seenFolders.stream().filter(folder -> !isFolder(folder)).findFirst();
     }
 
     private Collection<Location> list(String entry) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.source.config;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,6 +61,23 @@ class InputFilesTest {
         assertThat(list("**/*.csv")).containsExactly("a.csv", "x/b.csv", "x/y/c.csv");
         assertThat(list("**.csv")).containsExactly("a.csv", "x/b.csv", "x/y/c.csv");
         assertThat(list("x/**")).containsExactly("x/b.csv", "x/y/c.csv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"in", "in/a.csv", "in/**/*.csv"})
+    void misses_its_folder_until_it_is_back_but_not_its_files(String entry) throws IOException {
+        InputFiles input = input(folder + "/" + entry, ".*");
+        assertThat(input.lostFolder()).isEmpty();
+        files("in/a.csv");
+        assertThat(input.lostFolder()).isEmpty();
+        Files.delete(folder.resolve("in/a.csv"));
+        assertThat(input.lostFolder()).isEmpty();
+
+        Files.delete(folder.resolve("in"));
+        assertThat(input.lostFolder().map(Object::toString)).contains(folder + "/in");
+
+        files("in/a.csv");
+        assertThat(input.lostFolder()).isEmpty();
     }
 
     @Test
