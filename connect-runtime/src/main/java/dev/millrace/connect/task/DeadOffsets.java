@@ -60,10 +60,10 @@ final class DeadOffsets {
                 && record.timestamp() <= range.getValue().timestampMax();
     }
 
-    /** Adds the latest ranges to an offset, unless the connector uses the metadata. All letters must be acknowledged. */
+    /** Adds the latest ranges to an offset without metadata. All letters must be acknowledged. */
     OffsetAndMetadata annotate(TopicPartition partition, OffsetAndMetadata offset) {
         NavigableMap<Long, Range> known = ranges.get(partition);
-        if (known == null || !offset.metadata().isEmpty()) {
+        if (known == null) {
             return offset;
         }
         return new OffsetAndMetadata(

@@ -17,14 +17,16 @@ final class SinkBatch {
     private final TopicsInUse topicsInUse;
     private final List<ConsumedRecord> records = new ArrayList<>();
     private final DeadOffsets dead;
-    private final DeliveredOffsets delivered = new DeliveredOffsets();
+    private final AcceptedOffsets acceptedOffsets;
 
     SinkBatch(
             SinkTaskSettings settings,
             Transformations<SinkRecord> transformations,
             Converters converters,
             TopicsInUse topicsInUse,
-            DeadOffsets dead) {
+            DeadOffsets dead,
+            AcceptedOffsets acceptedOffsets) {
+        this.acceptedOffsets = acceptedOffsets;
         this.dead = dead;
         this.settings = settings;
         this.transformations = transformations;
@@ -85,7 +87,7 @@ final class SinkBatch {
 
     /** Counts records that the connector has accepted. */
     void onAccepted(List<ConsumedRecord> accepted) {
-        settings.counters().delivered(accepted.size(), delivered.add(accepted));
+        settings.counters().delivered(accepted.size(), acceptedOffsets.add(accepted));
     }
 
     /** Returns the waiting records. The caller removes those that are done. */

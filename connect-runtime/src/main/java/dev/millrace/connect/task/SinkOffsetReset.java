@@ -88,20 +88,20 @@ final class SinkOffsetReset {
             OffsetAndMetadata cut = outside instanceof LogTruncationException truncated
                     ? truncated.divergentOffsets().get(partition)
                     : null;
-            // A connector's own offset lies before the transaction markers and filtered records that its group has
-            // passed.
-            long read = Math.max(position, offsets.committed(partition));
+            long passed = Math.max(position, offsets.committed(partition));
+            // A connector's own offset lies before the markers and filtered records that its group has passed.
+            long read = position < offsets.accepted().confirmedEnd(partition) ? position : passed;
             Set<TopicPartition> one = Set.of(partition);
             long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
             long next = cut != null
                     ? cut.offset()
-                    : position < start && start <= read
+                    : position < start && start <= passed
                             ? start
                             : requireNonNull(byPolicy(one, outside).get(partition));
             if (next > read) {
                 STATUS.warn(
-                        "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink read them; remove"
-                                + " the topic's own retention, and reset the offsets of their source to load them again",
+                        "Lost up to {} records: offsets {} to {} of {} were deleted or skipped before this sink's target had them; remove"
+                                + " a retention of the topic's own, and reset the offsets of their source to load them again",
                         number(next - read),
                         read,
                         next - 1,

@@ -30,6 +30,7 @@ final class SinkOffsets {
     private final TaskId id;
     private final Consumer<byte[], byte[]> consumer;
     private final DeadOffsets dead;
+    private final AcceptedOffsets accepted = new AcceptedOffsets();
     private final ConnectorLedger ledger;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
@@ -69,11 +70,12 @@ final class SinkOffsets {
         positions.forEach((partition, position) -> delivered.put(partition, new OffsetAndMetadata(position)));
     }
 
-    /** Reads the dead letters in the group's commits. Call it before the positions of new partitions are looked up. */
+    /** Reads the metadata of the group's commits. Call it before the positions of new partitions are looked up. */
     void restore(Collection<TopicPartition> partitions, @Nullable String replayTopic) {
         Map<TopicPartition, OffsetAndMetadata> stored = consumer.committed(Set.copyOf(partitions));
         for (TopicPartition partition : partitions) {
             dead.restore(partition, stored.get(partition));
+            accepted.restore(partition, stored.get(partition));
             if (partition.topic().equals(replayTopic) && stored.get(partition) == null) {
                 consumer.seekToBeginning(Set.of(partition)); // auto.offset.reset must not skip a replay.
             }
@@ -87,6 +89,10 @@ final class SinkOffsets {
         committedMetadata.keySet().removeAll(partitions);
         notInGroup.removeAll(partitions);
         safe.keySet().removeAll(partitions);
+    }
+
+    AcceptedOffsets accepted() {
+        return accepted;
     }
 
     Set<TopicPartition> partitions() {
@@ -249,7 +255,9 @@ final class SinkOffsets {
         Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
         offsets.forEach((partition, offset) -> {
             OffsetAndMetadata limit = delivered.get(partition);
-            OffsetAndMetadata annotated = dead.annotate(partition, offset);
+            OffsetAndMetadata annotated = offset.metadata().isEmpty() // Else the connector uses it.
+                    ? accepted.confirm(partition, dead.annotate(partition, offset))
+                    : offset;
             if (limit == null) {
                 LOG.warn("Not assigned, so not committed: task={} partition={}", id, partition);
             } else if (offset.offset() > limit.offset()) {

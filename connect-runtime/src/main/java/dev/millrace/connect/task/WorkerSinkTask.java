@@ -97,7 +97,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 metrics,
                 settings.topicIds());
         this.instance = new SinkInstance(settings, context);
-        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead);
+        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets.accepted());
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
         this.vitals = settings.counters().vitals();
     }
@@ -415,9 +415,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private Map<TopicPartition, Long> positions(Collection<TopicPartition> partitions) {
         while (true) {
             try {
-                if (settings.recovery().hasQueue()) {
-                    offsets.restore(partitions, settings.recovery().replayTopic());
-                }
+                offsets.restore(partitions, settings.recovery().replayTopic());
                 return partitions.stream().collect(Collectors.toMap(partition -> partition, reset::position));
             } catch (TimeoutException e) {
                 LOG.warn("The group's offsets are not known yet: task={} partitions={}", settings.id(), partitions);

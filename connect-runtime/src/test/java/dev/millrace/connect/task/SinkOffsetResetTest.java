@@ -1,5 +1,8 @@
 package dev.millrace.connect.task;
 
+import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,6 +75,24 @@ class SinkOffsetResetTest {
 
         assertThat(consumer.position(IN)).isEqualTo(5);
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "4,"})
+    void a_target_that_has_gone_back_loses_the_records_that_it_had(long position, String warning) {
+        var before = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
+        var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
+        before.add(Map.of(IN, 0L));
+        before.accepted().add(List.of(new ConsumedRecord(last, SchemaAndValue.NULL, SchemaAndValue.NULL, 0L, null)));
+        before.confirm(Map.of(IN, new OffsetAndMetadata(5)));
+        offsets.restore(Set.of(IN), null);
+
+        assignedBy("earliest").apply(new OffsetOutOfRangeException(Map.of(IN, position)));
+
+        assertThat(consumer.position(IN)).isEqualTo(5);
+        assertThat(warnings)
+                .map(line -> line.substring(0, line.indexOf(':')))
+                .isEqualTo(Stream.ofNullable(warning).toList());
     }
 
     @Test
