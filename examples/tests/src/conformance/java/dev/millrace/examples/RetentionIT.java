@@ -299,6 +299,29 @@ class RetentionIT {
         assertThat(apply("stock.yaml")).doesNotContain("reset offsets");
     }
 
+    @Test
+    void a_declared_topic_behind_a_router_gets_its_kind() throws Exception {
+        write("raw.csv", "id\n1\n");
+        write("route.yaml", """
+                name: route
+                topics: {routed: {partitions: 2}}
+                sources:
+                  raw:
+                    path: raw.csv
+                    key: id
+                    config:
+                      transforms: r
+                      transforms.r.type: org.apache.kafka.connect.transforms.RegexRouter
+                      transforms.r.regex: raw
+                      transforms.r.replacement: routed
+                sinks: {store: {url: "jdbc:sqlite:route.db", from: routed}}
+                """);
+
+        apply("route.yaml");
+
+        await().until(() -> setting("routed", "cleanup.policy").equals("compact"));
+    }
+
     private static String clicks(int first, int count) {
         return IntStream.range(first, first + count)
                 .mapToObj(id -> id + ",2015-01-01T00:00:00Z\n")

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.expiry;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks once at the topics of a {@link Scope}. It makes a table of each topic whose rows have keys. Of events, it deletes those that the
+ * Looks once at the topics of a {@link Scope}. It gives those of sources their kind, and makes a table of each whose rows have keys. Of events, it deletes those that the
  * broker's default retention would have deleted, as far as all sinks and jobs have read them. A failure keeps the records.
  */
 final class ExpiryRound {
@@ -61,14 +62,15 @@ final class ExpiryRound {
     }
 
     private boolean holdsEvents(String topic, TopicKinds.Settings settings) {
-        TopicKind kind = TopicKind.of(settings.own()).orElse(TopicKind.ARCHIVE);
+        Optional<TopicKind> present = TopicKind.of(settings.own());
         try {
-            TopicKind resolved = kinds.resolve(topic, kind);
-            if (resolved != kind) {
-                kinds.change(topic, resolved);
-                LOG.info("Compacting a table: topic={}", topic);
+            Optional<TopicKind> wanted = (TopicKind.isOpenIn(settings.own()) ? scope.kindOf(topic) : present)
+                    .map(kind -> kinds.resolve(topic, kind));
+            if (wanted.isPresent() && !wanted.equals(present)) {
+                kinds.change(topic, wanted.get());
+                LOG.info("Changed topic {} to {}", topic, wanted.get().effect());
             }
-            return resolved.expires();
+            return wanted.filter(TopicKind::expires).isPresent();
         } catch (KafkaException e) {
             keeps(topic, e);
             return false;

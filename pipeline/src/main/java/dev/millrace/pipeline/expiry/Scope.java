@@ -1,5 +1,8 @@
 package dev.millrace.pipeline.expiry;
 
+import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.deploy.TopicKind;
+import java.util.Optional;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
@@ -22,8 +25,9 @@ import java.util.regex.Pattern;
  * The topics that a group of workers writes, and its sinks and jobs. The topics of other groups on the same brokers have other readers.
  *
  * @param claims topics, and prefixes with a final {@code *}
+ * @param sources the config of a source that has written the topic, by topic
  */
-record Scope(List<String> claims, List<Subscriber> readers) {
+record Scope(List<String> claims, Map<String, Map<String, String>> sources, List<Subscriber> readers) {
 
     /** @param ofRun the sinks and jobs of this process's run, also those in other processes */
     static Scope of(ConnectWorker worker, List<Subscriber> ofRun) {
@@ -38,6 +42,7 @@ record Scope(List<String> claims, List<Subscriber> readers) {
             });
         }
         WorkerStorage storage = worker.worker().storage();
+        Map<String, Map<String, String>> sources = new HashMap<>();
         List<Subscriber> readers = new ArrayList<>(ofRun);
         for (ConnectorPlan part : storage.plan().image().connectors().values()) {
             String group = part.config().get(AbstractJobConnector.APPLICATION_ID);
@@ -46,10 +51,10 @@ record Scope(List<String> claims, List<Subscriber> readers) {
             } else if (Part.isSink(part.config())) {
                 readers.add(Subscriber.ofSink(part.name(), part.config()));
             } else {
-                claims.addAll(storage.statuses().topics(part.name()));
+                storage.statuses().topics(part.name()).forEach(topic -> sources.put(topic, part.config()));
             }
         }
-        return new Scope(claims, readers);
+        return new Scope(claims, sources, readers);
     }
 
     /** After a rollback, a job may read other topics than those of its outline. */
@@ -68,6 +73,11 @@ record Scope(List<String> claims, List<Subscriber> readers) {
     }
 
     boolean writes(String topic) {
-        return ClaimRules.covers(claims, topic);
+        return sources.containsKey(topic) || ClaimRules.covers(claims, topic);
+    }
+
+    /** Returns the kind that a topic would have if its source had created it. The plan can't know the topics behind a router. */
+    Optional<TopicKind> kindOf(String topic) {
+        return TopicKinds.createdBy(sources.getOrDefault(topic, Map.of()), topic);
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.client;
 
+import dev.millrace.connect.task.TopicCreationRules;
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -56,6 +58,14 @@ public final class TopicKinds implements AutoCloseable {
     public TopicKinds(Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
         this.admin = admin;
         this.readers = readers;
+    }
+
+    /** Returns the kind with which a source creates a topic. */
+    public static Optional<TopicKind> createdBy(Map<String, String> source, String topic) {
+        return TopicCreationRules.isUsedBy(source)
+                ? Optional.ofNullable(TopicCreationRules.of(source).topic(topic).configs())
+                        .flatMap(TopicKind::of)
+                : Optional.empty();
     }
 
     /**

@@ -9,7 +9,6 @@ import dev.millrace.connect.deploy.Repair;
 import dev.millrace.connect.deploy.StaleOffsets;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.TopicKind;
-import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.client.DeclaredTopics;
@@ -92,10 +91,7 @@ final class Repairs implements Repair.Finder {
             return TopicKind.of(declared.get(topic).config());
         }
         return writerOf(topic, writers)
-                .map(ApplyRequest.Wanted::config)
-                .filter(TopicCreationRules::isUsedBy)
-                .flatMap(source -> TopicKind.of(Objects.requireNonNullElse(
-                        TopicCreationRules.of(source).topic(topic).configs(), Map.of())));
+                .flatMap(source -> TopicKinds.createdBy(source.config(), topic));
     }
 
     private TopicKind resolved(String topic, TopicKind kind, Consumer<Problem> problems) {
