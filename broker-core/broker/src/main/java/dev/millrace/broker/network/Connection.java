@@ -329,7 +329,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
             LargeRequests large = all.largeRequests(ApiKeys.forId(frame.getShort(frame.readerIndex())));
             reservation = cost > LargeRequests.ON_LOOP_BYTES_MAX ? null : large.tryShare(cost);
             if (reservation == null) {
-                handleOffLoop(frame, cost, large);
+                offLoop = true;
+                undecodedBytes = frame.readableBytes();
+                memory.onRequestComplete(frame);
+                OffLoopRequest.start(this, frame, cost, large);
                 return;
             }
         }
@@ -337,22 +340,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             request = decode(frame.nioBuffer());
         } catch (RuntimeException | Error e) {
-            drop(frame, reservation);
+            frame.release();
+            if (reservation != null) {
+                reservation.release();
+            }
             throw e;
         }
         InFlightRequest inFlight = begin(request, frame, reservation);
         dispatch(new ApiRequest<>(request.header(), request.body(), peer), inFlight);
     }
 
-    private RequestCodec.Decoded decode(ByteBuffer bytes) {
+    /** Any thread. */
+    RequestCodec.Decoded decode(ByteBuffer bytes) {
         return AllocationFailedException.allocate(() -> codec.decode(bytes));
-    }
-
-    private static void drop(ByteBuf frame, LargeRequests.@Nullable Reservation reservation) {
-        frame.release();
-        if (reservation != null) {
-            reservation.release();
-        }
     }
 
     private InFlightRequest begin(
@@ -381,59 +381,31 @@ final class Connection extends ChannelInboundHandlerAdapter {
         inFlight.onHandled(System.nanoTime());
     }
 
-    /** Waits for memory, then decodes and handles the request on the thread of large requests. */
-    private void handleOffLoop(ByteBuf frame, long cost, LargeRequests large) {
-        offLoop = true;
-        undecodedBytes = frame.readableBytes();
-        memory.onRequestComplete(frame);
-        ByteBuffer bytes = frame.nioBuffer();
-        large.reserve(
-                cost,
-                reservation -> offLoop(() -> {
-                    Runnable next = decodeOffLoop(frame, bytes, reservation);
-                    onLoop(next, () -> drop(frame, reservation));
-                }));
+    /** Any thread. */
+    boolean isSocketOpen() {
+        return context.channel().isOpen();
     }
 
-    /** Returns the next step for the loop. */
-    private Runnable decodeOffLoop(ByteBuf frame, ByteBuffer bytes, LargeRequests.Reservation reservation) {
-        if (!context.channel().isOpen()) {
-            return () -> dropUndecoded(frame, reservation);
-        }
-        try {
-            RequestCodec.Decoded request = decode(bytes);
-            return () -> onDecoded(request, frame, reservation);
-        } catch (ApiException | AllocationFailedException e) {
-            return () -> {
-                closeFor(String.valueOf(e.getMessage()));
-                dropUndecoded(frame, reservation);
-            };
-        }
-    }
-
-    private void dropUndecoded(ByteBuf frame, LargeRequests.Reservation reservation) {
+    void onDroppedOffLoop() {
         undecodedBytes = 0;
         updateMemory();
-        drop(frame, reservation);
     }
 
-    private void onDecoded(RequestCodec.Decoded request, ByteBuf frame, LargeRequests.Reservation reservation) {
+    /** Returns the call of the handler; null if the connection is closed. */
+    @Nullable
+    Runnable onDecodedOffLoop(RequestCodec.Decoded request, ByteBuf frame, LargeRequests.Reservation reservation) {
         if (closed) {
-            dropUndecoded(frame, reservation);
-            return;
+            return null;
         }
         undecodedBytes = 0;
         InFlightRequest inFlight = begin(request, frame, reservation);
         memory.onDecoded(frame, inFlight);
         updateMemory();
         ApiRequest<?> handled = new ApiRequest<>(request.header(), request.body(), peer);
-        offLoop(() -> {
-            dispatch(handled, inFlight);
-            onLoop(this::onHandledOffLoop, () -> {});
-        });
+        return () -> dispatch(handled, inFlight);
     }
 
-    private void onHandledOffLoop() {
+    void onHandledOffLoop() {
         offLoop = false;
         if (closed) {
             // The handler may have registered the connection after its end was reported.
@@ -442,11 +414,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
             resumeReading();
             responses.flushSoon();
         }
-    }
-
-    /** Any thread. */
-    private void offLoop(Runnable task) {
-        all.largeRequestThread().execute(() -> run(task));
     }
 
     /** Allows the thread that completes a pending fetch to send its response, if the loop has nothing else to write. */

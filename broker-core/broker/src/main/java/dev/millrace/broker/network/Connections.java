@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
@@ -81,10 +80,6 @@ final class Connections {
     /** Returns the memory for large requests of an API key. */
     LargeRequests largeRequests(ApiKeys key) {
         return AWAITED.contains(key) ? awaitedLargeRequests : largeRequests;
-    }
-
-    Executor largeRequestThread() {
-        return largeRequests.thread();
     }
 
     /** Returns the handler for an Error on a connection's loop. */

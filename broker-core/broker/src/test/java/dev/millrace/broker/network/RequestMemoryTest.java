@@ -1,13 +1,13 @@
 package dev.millrace.broker.network;
 
-import java.util.Set;
-import java.util.HashSet;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.buffer.Unpooled;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
