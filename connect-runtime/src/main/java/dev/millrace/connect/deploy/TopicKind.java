@@ -19,16 +19,16 @@ import java.util.Set;
 public enum TopicKind {
     /** Records that the workers delete when they are old, and all their sinks and jobs have read them. */
     EVENTS("keep events until they are read", Map.of(RETENTION_MS_CONFIG, TopicKind.NEVER_MS)),
-    /** The last value of each key. Tombstones stay too: a reader that missed one would keep the row. */
+    /** The last value of each key. Tombstones stay long: a reader that missed one would keep the row. */
     TABLE(
             "keep the last row of each key",
-            Map.of(CLEANUP_POLICY_CONFIG, CLEANUP_POLICY_COMPACT, DELETE_RETENTION_MS_CONFIG, TopicKind.NEVER_MS)),
+            Map.of(CLEANUP_POLICY_CONFIG, CLEANUP_POLICY_COMPACT, DELETE_RETENTION_MS_CONFIG, TopicKind.TOMBSTONE_MS)),
     /** Becomes a table when its records turn out to have keys, and counts as events otherwise. Compacted topics refuse records without keys. */
     ROWS(
             "keep rows until they are read, or for good if they have keys",
-            Map.of(RETENTION_MS_CONFIG, TopicKind.NEVER_MS, DELETE_RETENTION_MS_CONFIG, TopicKind.NEVER_MS)),
+            Map.of(RETENTION_MS_CONFIG, TopicKind.NEVER_MS, DELETE_RETENTION_MS_CONFIG, TopicKind.TOMBSTONE_MS)),
     /** All records, for good. */
-    ARCHIVE("keep all records", Map.of(RETENTION_MS_CONFIG, "-1", DELETE_RETENTION_MS_CONFIG, TopicKind.NEVER_MS));
+    ARCHIVE("keep all records", Map.of(RETENTION_MS_CONFIG, "-1", DELETE_RETENTION_MS_CONFIG, TopicKind.TOMBSTONE_MS));
 
     /** The settings of a topic that belong to its kind. */
     public static final Set<String> SETTINGS =
@@ -36,6 +36,9 @@ public enum TopicKind {
 
     /** About 289 years. Users write -1 or the largest number, so this value is recognizable. */
     private static final String NEVER_MS = "9111111111111";
+
+    /** About 23 months, and as recognizable. Confluent Cloud refuses more than 60,566,400,000. */
+    private static final String TOMBSTONE_MS = "60111111111";
 
     private final String effect;
 
