@@ -47,7 +47,7 @@ public final class HealthState {
         return shown ? trouble : null;
     }
 
-    /** Returns whether there is no trouble, not even one that is too young to be shown. */
+    /** Returns whether there is no trouble, shown or too young to be shown. */
     public boolean isClear() {
         return trouble == null;
     }

@@ -1,9 +1,9 @@
 package dev.millrace.connect.task;
 
-import java.util.function.LongConsumer;
 import dev.millrace.connect.health.Vitals;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.ApiException;

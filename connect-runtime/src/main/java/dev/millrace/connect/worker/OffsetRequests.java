@@ -1,10 +1,9 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.worker.storage.StatusStore;
-import org.apache.kafka.common.Uuid;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
+import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.connect.connector.Connector;

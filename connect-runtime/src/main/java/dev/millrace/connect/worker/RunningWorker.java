@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker;
 
-import org.apache.kafka.clients.consumer.Consumer;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
@@ -10,7 +9,7 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.code.CodeStore;
 import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
@@ -41,6 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -224,8 +224,8 @@ public final class RunningWorker implements AutoCloseable {
     }
 
     /** The caller closes the result. */
-    public TopicKinds topicKinds() {
-        return new TopicKinds(admin(), () -> RecordClients.reader(config.consumerSettings()));
+    public TopicKindClient topicKinds() {
+        return new TopicKindClient(admin(), () -> RecordClients.reader(config.consumerSettings()));
     }
 
     /** Returns a consumer for the group of a sink or job, which commits nothing. The caller closes it. */

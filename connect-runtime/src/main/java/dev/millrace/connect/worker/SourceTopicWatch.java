@@ -87,8 +87,9 @@ final class SourceTopicWatch {
     List<String> warnings() {
         return deleted.stream()
                 .limit(NAMED_MAX)
-                .map(topic -> "Topic " + topic + " was deleted, with the rows that this source had read: apply its pipeline,"
-                        + " or reset the source's offsets, to load them again")
+                .map(topic ->
+                        "Topic " + topic + " was deleted, with the rows that this source had read: apply its pipeline,"
+                                + " or reset the source's offsets, to load them again")
                 .toList();
     }
 }

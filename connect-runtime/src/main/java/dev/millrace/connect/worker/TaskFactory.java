@@ -1,8 +1,5 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import org.apache.kafka.common.Uuid;
-import java.util.function.LongConsumer;
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.Desired;
@@ -35,6 +32,7 @@ import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.WorkerStorage;
@@ -51,6 +49,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -58,6 +57,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
@@ -213,7 +213,13 @@ final class TaskFactory implements TaskThread.Parts {
         thread.counters().declareTopics(topicList(ofTask, "topics"));
         thread.counters().declareRemaining(remaining(ofTask));
         WorkerSourceTask workerTask = new WorkerSourceTask(
-                settings, transformations, converters, delivery, topics, topicsInUse(owner.task()), topicCheck(owner, thread));
+                settings,
+                transformations,
+                converters,
+                delivery,
+                topics,
+                topicsInUse(owner.task()),
+                topicCheck(owner, thread));
         try {
             if (exactlyOnce) {
                 new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);

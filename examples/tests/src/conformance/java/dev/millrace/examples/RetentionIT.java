@@ -1,12 +1,11 @@
 package dev.millrace.examples;
 
-import dev.millrace.testing.Patience;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.Patience;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jdbi.v3.core.Jdbi;
@@ -246,11 +246,10 @@ class RetentionIT {
         admin.alterConsumerGroupOffsets("stranger", Map.of(sales, new OffsetAndMetadata(1)))
                 .all()
                 .get();
-        await().atMost(Patience.LIMIT.plusMinutes(1))
-                .until(() -> admin.listConsumerGroupOffsets("stranger")
-                        .partitionsToOffsetAndMetadata()
-                        .get()
-                        .isEmpty());
+        await().atMost(Patience.LIMIT.plusMinutes(1)).until(() -> admin.listConsumerGroupOffsets("stranger")
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .isEmpty());
         Files.writeString(folder.resolve("sales.csv"), "b\n", APPEND);
         terminal.run("bin/millrace resume till-sum");
 
@@ -283,11 +282,13 @@ class RetentionIT {
                 .get("parts")
                 .topicId()
                 .toString();
-        server.awaitResult(() ->
-                assertThat(terminal.run("bin/millrace tail connect-status --from-beginning --bootstrap-servers " + brokers)).contains(id));
+        server.awaitResult(() -> assertThat(terminal.run(
+                        "bin/millrace tail connect-status --from-beginning --bootstrap-servers " + brokers))
+                .contains(id));
 
         admin.deleteTopics(List.of("parts")).all().get();
-        Jdbi.create("jdbc:sqlite:" + folder.resolve("stock.db")).useHandle(handle -> handle.execute("DELETE FROM parts"));
+        Jdbi.create("jdbc:sqlite:" + folder.resolve("stock.db"))
+                .useHandle(handle -> handle.execute("DELETE FROM parts"));
         Files.writeString(folder.resolve("parts.csv"), "3\n", APPEND);
 
         await().ignoreExceptions().until(() -> offset("parts", OffsetSpec.latest()) > 0);

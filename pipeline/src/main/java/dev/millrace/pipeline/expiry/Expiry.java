@@ -3,7 +3,7 @@ package dev.millrace.pipeline.expiry;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
@@ -120,7 +120,7 @@ public final class Expiry implements AutoCloseable {
 
     private void round(RunningWorker running) {
         worker.catchUp();
-        try (TopicKinds kinds = running.topicKinds()) {
+        try (TopicKindClient kinds = running.topicKinds()) {
             new ExpiryRound(running.admin(), kinds, Scope.of(worker, ofRun))
                     .run(clock.millis())
                     .ifPresent(retentionMs ->

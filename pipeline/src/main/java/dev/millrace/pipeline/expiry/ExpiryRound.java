@@ -1,15 +1,15 @@
 package dev.millrace.pipeline.expiry;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
-import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,10 +33,10 @@ final class ExpiryRound {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryRound.class);
 
     private final Admin admin;
-    private final TopicKinds kinds;
+    private final TopicKindClient kinds;
     private final Scope scope;
 
-    ExpiryRound(Admin admin, TopicKinds kinds, Scope scope) {
+    ExpiryRound(Admin admin, TopicKindClient kinds, Scope scope) {
         this.admin = admin;
         this.kinds = kinds;
         this.scope = scope;
@@ -61,7 +61,7 @@ final class ExpiryRound {
         return retentionMs.values().stream().mapToLong(Long::longValue).min();
     }
 
-    private boolean holdsEvents(String topic, TopicKinds.Settings settings) {
+    private boolean holdsEvents(String topic, TopicKindClient.Settings settings) {
         Optional<TopicKind> present = TopicKind.of(settings.own());
         try {
             Optional<TopicKind> wanted = (TopicKind.isOpenIn(settings.own()) ? scope.kindOf(topic) : present)

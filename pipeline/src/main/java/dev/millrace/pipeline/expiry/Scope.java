@@ -1,13 +1,12 @@
 package dev.millrace.pipeline.expiry;
 
-import dev.millrace.connect.worker.client.TopicKinds;
-import dev.millrace.connect.deploy.TopicKind;
-import java.util.Optional;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.pipeline.graph.Account;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -78,6 +78,6 @@ record Scope(List<String> claims, Map<String, Map<String, String>> sources, List
 
     /** Returns the kind that a topic would have if its source had created it. The plan can't know the topics behind a router. */
     Optional<TopicKind> kindOf(String topic) {
-        return TopicKinds.createdBy(sources.getOrDefault(topic, Map.of()), topic);
+        return TopicKindClient.createdBy(sources.getOrDefault(topic, Map.of()), topic);
     }
 }

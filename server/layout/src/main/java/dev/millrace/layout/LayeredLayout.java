@@ -1,12 +1,12 @@
 package dev.millrace.layout;
 
-import java.util.stream.Stream;
 import dev.millrace.console.layout.Layout;
 import dev.millrace.console.layout.Layout.Point;
 import dev.millrace.console.layout.LayoutAlgorithm;
 import dev.millrace.console.layout.Shape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.eclipse.elk.alg.layered.LayeredLayoutProvider;
 import org.eclipse.elk.alg.layered.options.FixedAlignment;
 import org.eclipse.elk.alg.layered.options.LayeredMetaDataProvider;

@@ -1,7 +1,5 @@
 package dev.millrace.layout;
 
-import java.util.stream.Stream;
-import java.util.Random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +10,8 @@ import dev.millrace.console.layout.Shape;
 import dev.millrace.console.layout.Shape.Edge;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LayeredLayoutTest {

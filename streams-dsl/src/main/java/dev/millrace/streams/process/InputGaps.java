@@ -60,8 +60,9 @@ public final class InputGaps {
                 starts.values().stream().mapToLong(Long::longValue).sum(),
                 topic)));
         if (hasStateWithoutOffsets) {
-            lines.add("The job has kept its state, but its offsets were reset or have expired, so it may count records twice:"
-                    + " give it another application.id to compute again");
+            lines.add(
+                    "The job has kept its state, but its offsets were reset or have expired, so it may count records twice:"
+                            + " give it another application.id to compute again");
         }
         return lines;
     }

@@ -21,7 +21,7 @@ import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
-import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class Deployments {
     public ApplyReport apply(ApplyRequest request) {
         boolean withHistory = !request.has(ApplyRequest.Flag.NO_HISTORY);
         Supplier<ApplyReport> rollout = () -> withStore(withHistory, store -> {
-            try (TopicKinds kinds = worker.worker().topicKinds()) {
+            try (TopicKindClient kinds = worker.worker().topicKinds()) {
                 return Rollout.apply(
                         cluster(store),
                         withHistory ? request : request.withoutOwner(),

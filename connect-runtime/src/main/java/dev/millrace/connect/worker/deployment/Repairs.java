@@ -1,7 +1,5 @@
 package dev.millrace.connect.worker.deployment;
 
-import dev.millrace.connect.worker.client.AdminTopicIds;
-import org.apache.kafka.common.Uuid;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.deploy.Problem;
@@ -11,8 +9,9 @@ import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.SourceReload;
+import dev.millrace.connect.worker.client.AdminTopicIds;
 import dev.millrace.connect.worker.client.DeclaredTopics;
-import dev.millrace.connect.worker.client.TopicKinds;
+import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Uuid;
 
 /** Finds the existing topics of a request that lack their kind, and the sources that would continue behind the rows of a deleted topic. */
 final class Repairs implements Repair.Finder {
@@ -35,12 +35,12 @@ final class Repairs implements Repair.Finder {
 
     private final ConnectWorker worker;
     private final ApplyRequest request;
-    private final TopicKinds kinds;
+    private final TopicKindClient kinds;
     private final Admin admin;
     private final Map<String, ApplyRequest.Topic> declared = new HashMap<>();
 
     /** @param request with its claims */
-    Repairs(ConnectWorker worker, ApplyRequest request, TopicKinds kinds) {
+    Repairs(ConnectWorker worker, ApplyRequest request, TopicKindClient kinds) {
         this.worker = worker;
         this.request = request;
         this.kinds = kinds;
@@ -62,7 +62,7 @@ final class Repairs implements Repair.Finder {
         Set<String> existing = new TreeSet<>(Futures.get(admin.listTopics().names(), "list topics"));
         existing.removeIf(topic ->
                 !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
-        Map<String, TopicKinds.Settings> settings = kinds.settings(
+        Map<String, TopicKindClient.Settings> settings = kinds.settings(
                 existing,
                 (topic, e) -> problems.accept(Problem.warning(
                         "", "topic " + topic + " may lose records before they are read: " + e.getMessage())));
@@ -90,8 +90,7 @@ final class Repairs implements Repair.Finder {
         if (declared.containsKey(topic)) {
             return TopicKind.of(declared.get(topic).config());
         }
-        return writerOf(topic, writers)
-                .flatMap(source -> TopicKinds.createdBy(source.config(), topic));
+        return writerOf(topic, writers).flatMap(source -> TopicKindClient.createdBy(source.config(), topic));
     }
 
     private TopicKind resolved(String topic, TopicKind kind, Consumer<Problem> problems) {
@@ -113,7 +112,7 @@ final class Repairs implements Repair.Finder {
             Step source,
             List<String> claims,
             Set<String> existing,
-            Map<String, TopicKinds.Settings> settings,
+            Map<String, TopicKindClient.Settings> settings,
             Consumer<Problem> problems) {
         Set<String> established = existing.stream()
                 .filter(topic -> ClaimRules.covers(claims, topic))

@@ -90,7 +90,8 @@ public final class TaskThread extends PluginThread implements TaskClock {
 
     @Override
     List<String> warnings() {
-        return Stream.concat(super.warnings().stream(), ownWarnings.get().stream()).toList();
+        return Stream.concat(super.warnings().stream(), ownWarnings.get().stream())
+                .toList();
     }
 
     public boolean pauseWanted() {

@@ -35,7 +35,7 @@ public final class ShortForm {
     private final Converters converters;
     private final Collisions collisions;
     private final JobOutputs jobOutputs;
-    private final Retention retention = new Retention();
+    private final TopicKindRules retention = new TopicKindRules();
     private final Map<String, Pipeline.Topic> topics;
     private final List<SourcePart> sources = new ArrayList<>();
     private final List<Draft> drafts = new ArrayList<>();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param id {@link #NO_ID} where the registry's answer has none
  * @param type {@code AVRO}, {@code PROTOBUF} or {@code JSON}
  * @param references the schemas that define the names which the text uses
- * @param subject one that has the schema, with the prefix of its context; null where the registry's answer has none
+ * @param subject a subject of the schema, with the prefix of its context; null where the registry's answer has none
  * @param version the schema's version in that subject; 0 where the registry's answer has none
  */
 public record StoredSchema(

@@ -131,7 +131,7 @@ final class RequestQueue implements HttpHandler {
         return Admission.WAITS;
     }
 
-    /** Returns the requests that get the place of one that has ended. */
+    /** Returns the requests that get the place of an ended request. */
     private synchronized List<HttpServerExchange> passPlaceOn(HttpServerExchange ended) {
         running -= weight.applyAsInt(ended);
         List<HttpServerExchange> admitted = new ArrayList<>();

@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.values.Printable;
 import dev.millrace.connector.values.SettingException;
 import java.util.ArrayList;
@@ -174,8 +174,8 @@ final class TableDiscovery {
             warn("No table matches the settings yet, and " + known + "; create one, or correct the lists of tables");
         }
         if (!started) {
-        missing.forEach(name ->
-                warn("Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
+            missing.forEach(name -> warn(
+                    "Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
         }
 
         return selected;

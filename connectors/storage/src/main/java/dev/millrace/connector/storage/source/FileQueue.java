@@ -1,6 +1,5 @@
 package dev.millrace.connector.storage.source;
 
-import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
@@ -12,6 +11,7 @@ import dev.millrace.connector.storage.store.FileId;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -59,7 +59,12 @@ final class FileQueue {
      *
      * @param share settings that {@link TaskShare} made
      */
-    FileQueue(SourceFormat format, Map<String, String> share, OffsetStorageReader offsets, InstantSource clock, Contact contact) {
+    FileQueue(
+            SourceFormat format,
+            Map<String, String> share,
+            OffsetStorageReader offsets,
+            InstantSource clock,
+            Contact contact) {
         this.contact = contact;
         this.format = format;
         this.config = format.config();

@@ -1,11 +1,11 @@
 package dev.millrace.connector.storage.source;
 
-import dev.millrace.connector.values.Contact;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.connector.values.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -75,7 +75,12 @@ public abstract class FileSourceTask extends SourceTask {
     public void start(Map<String, String> settings) {
         SourceFormat format = format(settings);
         config = format.config();
-        FileQueue files = new FileQueue(format, Map.copyOf(settings), context.offsetStorageReader(), Clock.systemUTC(), Contact.shownIn(() -> context.pluginMetrics()));
+        FileQueue files = new FileQueue(
+                format,
+                Map.copyOf(settings),
+                context.offsetStorageReader(),
+                Clock.systemUTC(),
+                Contact.shownIn(() -> context.pluginMetrics()));
         try {
             files.start();
         } catch (IOException | UncheckedIOException e) {

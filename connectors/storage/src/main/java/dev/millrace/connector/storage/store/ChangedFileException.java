@@ -1,6 +1,6 @@
 package dev.millrace.connector.storage.store;
 
-/** A file that is not the one that was read, and so is neither moved nor deleted. */
+/** A file that has changed since it was read, and so is neither moved nor deleted. */
 public final class ChangedFileException extends StoreException {
 
     public ChangedFileException(Location file) {

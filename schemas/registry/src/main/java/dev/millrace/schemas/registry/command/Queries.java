@@ -63,7 +63,7 @@ public final class Queries {
         return versions.of(subject, visibility);
     }
 
-    /** Returns a version. As in Confluent's registry, one that the default context lacks is sought in the others. */
+    /** Returns a version. As in Confluent's registry, the other contexts are searched if the default context lacks it. */
     public SchemaVersion version(VersionKey key, Visibility visibility) {
         return versions.namesakes(key.subject())
                 .flatMap(subject -> versions.get(new VersionKey(subject, key.version()), visibility).stream())

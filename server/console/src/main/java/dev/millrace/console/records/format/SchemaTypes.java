@@ -26,7 +26,7 @@ final class SchemaTypes {
      *
      * @param type null if the schema is unknown
      * @param outage why the registry could not be asked; null if it has answered
-     * @param rule one that readers would have to run
+     * @param rule a rule that readers would have to run
      */
     record Answer(
             @Nullable String type,

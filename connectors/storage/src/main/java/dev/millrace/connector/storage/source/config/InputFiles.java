@@ -1,7 +1,5 @@
 package dev.millrace.connector.storage.source.config;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.Glob;
 import dev.millrace.connector.storage.source.file.ManagedTables;
@@ -19,11 +17,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.plan.shortform;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.TopicKind;
@@ -13,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class RetentionTest {
+class TopicKindRulesTest {
 
     private static final String TO_DATABASE = "sinks: {out: {url: 'jdbc:sqlite:b.db'}}\n";
 

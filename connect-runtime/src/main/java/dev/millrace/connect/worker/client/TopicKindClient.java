@@ -1,16 +1,16 @@
 package dev.millrace.connect.worker.client;
 
-import dev.millrace.connect.task.TopicCreationRules;
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
+import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.storage.Futures;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -29,7 +29,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the {@link TopicKind} of topics. Not thread-safe. */
-public final class TopicKinds implements AutoCloseable {
+public final class TopicKindClient implements AutoCloseable {
 
     /** The records that are looked at for keys, at each end of a topic. */
     private static final int SAMPLE = 100;
@@ -55,7 +55,7 @@ public final class TopicKinds implements AutoCloseable {
     private @Nullable Consumer<byte[], byte[]> reader;
 
     /** @param readers creates a consumer without a group, at the first need */
-    public TopicKinds(Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
+    public TopicKindClient(Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
         this.admin = admin;
         this.readers = readers;
     }
@@ -76,7 +76,7 @@ public final class TopicKinds implements AutoCloseable {
     public Map<String, Settings> settings(Collection<String> topics, BiConsumer<String, ConnectException> unknown) {
         Map<String, Settings> found = new HashMap<>();
         admin.describeConfigs(
-                        topics.stream().map(TopicKinds::resource).toList(),
+                        topics.stream().map(TopicKindClient::resource).toList(),
                         new DescribeConfigsOptions().includeSynonyms(true))
                 .values()
                 .forEach((topic, answer) -> {

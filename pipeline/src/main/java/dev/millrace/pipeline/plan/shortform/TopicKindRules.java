@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.TopicConfig;
  * Decides the {@link TopicKind} of the topics that a pipeline writes, unless its file has their retention. A topic with keys is compacted
  * only if that takes no record from a part that counts or appends each one.
  */
-final class Retention {
+final class TopicKindRules {
 
     private static final String CREATION = TopicCreationRules.PREFIX + "default.";
 
@@ -89,7 +89,10 @@ final class Retention {
     /** Rows of different tables may have equal keys. A source that routes its records may merge its own tables. */
     private boolean isShared(Topics topics) {
         return topics.equals(Topics.ANY)
-                || written.stream().filter(each -> each.topics().overlaps(topics)).count() > 1;
+                || written.stream()
+                                .filter(each -> each.topics().overlaps(topics))
+                                .count()
+                        > 1;
     }
 
     /** A job may take the keys of its table from the values, so the keys of the topic say nothing. */
