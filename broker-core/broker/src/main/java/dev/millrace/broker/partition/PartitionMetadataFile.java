@@ -5,6 +5,7 @@ import dev.millrace.broker.log.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +40,12 @@ final class PartitionMetadataFile {
      */
     @Nullable
     Uuid read() throws IOException {
-        if (!disk.exists(path)) {
-            return null;
-        }
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES_MAX);
+        ByteBuffer bytes;
         try (DiskFile file = disk.open(path, false)) {
+            bytes = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
             file.read(bytes, 0);
+        } catch (NoSuchFileException none) {
+            return null;
         }
         String text = StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString();
         Uuid id = parse(text);

@@ -53,6 +53,15 @@ class PartitionLogRecoveryTest {
     }
 
     @Test
+    void reads_the_batches_once_for_their_checksums_and_once_for_producers_and_epochs() throws IOException {
+        long before = disk.bytesRead();
+        try (PartitionLog log = open(disk)) {
+            assertThat(disk.bytesRead() - before).isLessThan(3 * size);
+            assertThat(log.epochForOffset(0)).hasValue(0);
+        }
+    }
+
+    @Test
     void removes_a_torn_write_of_any_length() throws IOException {
         for (long cut = 0; cut <= size; cut++) {
             SimulatedDisk torn = disk.copy(cut);

@@ -92,7 +92,8 @@ public final class BatchScan {
     private void load(int bytes) throws IOException {
         long offset = position - windowAt;
         if (offset < 0 || offset + bytes > window.limit()) {
-            window.clear();
+            // A read beyond the end of the file costs a second system call.
+            window.clear().limit(Math.min(window.capacity(), end - position));
             file.read(window, position);
             window.flip();
             windowAt = position;

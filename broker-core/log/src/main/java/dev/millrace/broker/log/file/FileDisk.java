@@ -56,10 +56,14 @@ public final class FileDisk implements Disk {
     @Override
     public List<Entry> list(String directory) throws IOException {
         Path path = root.resolve(directory);
-        if (!Files.isDirectory(path)) {
+        try {
+            return descriptors.withRoom(() -> entriesOf(path));
+        } catch (IOException e) {
+            if (Files.isDirectory(path)) {
+                throw e;
+            }
             return List.of();
         }
-        return descriptors.withRoom(() -> entriesOf(path));
     }
 
     private static List<Entry> entriesOf(Path directory) throws IOException {

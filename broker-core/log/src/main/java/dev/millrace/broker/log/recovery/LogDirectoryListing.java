@@ -103,6 +103,11 @@ record LogDirectoryListing(
         return names.contains(LogFileNames.CHECKPOINT);
     }
 
+    boolean hasIndex(long baseOffset) {
+        return names.contains(LogFileNames.of(baseOffset, LogFileNames.OFFSET_INDEX))
+                || names.contains(LogFileNames.of(baseOffset, LogFileNames.TIME_INDEX));
+    }
+
     /** Returns whether the segments are unchanged since the clean shutdown. */
     boolean matches(CleanShutdown mark) {
         long total = 0;

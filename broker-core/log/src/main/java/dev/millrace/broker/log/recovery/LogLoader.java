@@ -40,6 +40,7 @@ public final class LogLoader {
     private Checkpoint checkpoint = new Checkpoint(0, 0);
     private SegmentGaps segmentGaps = new SegmentGaps(0);
     private boolean clean;
+    private boolean epochsKnown;
 
     /** Closed if loading fails, because it is tried again and again. */
     private final List<Segment> found = new ArrayList<>();
@@ -122,7 +123,7 @@ public final class LogLoader {
         if (written == null && (sizes.isEmpty() || listing.hasCheckpoint())) {
             checkpoint.create(disk, directory);
         }
-        boolean epochsKnown = listing.names().contains(LogFileNames.LEADER_EPOCHS) && epochs.load();
+        epochsKnown = listing.names().contains(LogFileNames.LEADER_EPOCHS) && epochs.load();
         Segments segments;
         if (mark != null && listing.matches(mark)) {
             clean = true;
@@ -190,7 +191,7 @@ public final class LogLoader {
         if (!epochs.allMatch(replay::matches)) {
             replay.rebuildEpochs();
         }
-        replay.replayProducers(recovery.from(), recoveryPoint, listing.transactionsUnknownFrom());
+        epochsKnown |= replay.replayProducers(recovery.from(), recoveryPoint, listing.transactionsUnknownFrom());
         return recovered;
     }
 

@@ -131,7 +131,7 @@ final class LogRecovery {
                     + " restore the directory from a copy or a replica, or delete this replica of the partition");
         }
         SegmentRecovery.Outcome outcome = new SegmentRecovery(location, config.indexIntervalBytes(), policy)
-                .recover(recoveryPoint, listing.truncating());
+                .recover(recoveryPoint, listing.truncating(), listing.hasIndex(base));
         if (base > from && base > end && isLoss(outcome, base)) {
             LOG.warn(
                     "file={} offset={} expectedOffset={} action=set aside reason=records before it are missing",

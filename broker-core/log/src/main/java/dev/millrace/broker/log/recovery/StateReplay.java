@@ -44,13 +44,14 @@ final class StateReplay {
      * @param recoveryPoint indexes below it are on disk
      * @param transactionsUnknownFrom the base offset of the first segment whose transaction index must be rebuilt in
      *     any case
+     * @return whether all batches were replayed, and so all leader epochs are known
      */
-    void replayProducers(long snapshotLimit, long recoveryPoint, long transactionsUnknownFrom) throws IOException {
+    boolean replayProducers(long snapshotLimit, long recoveryPoint, long transactionsUnknownFrom) throws IOException {
         long limit = Math.min(snapshotLimit, transactionsUnknownFrom);
         long snapshot = snapshots.restore(Math.min(limit, logEndOffset), producers);
         long from = Math.max(snapshot, logStartOffset);
         if (from >= logEndOffset) {
-            return;
+            return false;
         }
         for (int i = segments.floorIndex(from); i < segments.size(); i++) {
             Segment segment = segments.get(i);
@@ -78,6 +79,7 @@ final class StateReplay {
                 segment.aborted().store();
             }
         }
+        return from <= segments.first().baseOffset();
     }
 
     private AbortedTransactions.@Nullable Entry apply(BatchScan batch) throws IOException {

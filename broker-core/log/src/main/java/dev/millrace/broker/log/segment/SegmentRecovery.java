@@ -60,18 +60,19 @@ public final class SegmentRecovery {
      *
      * @param recoveryPoint all records below this offset are known to be on disk
      * @param forced whether to force the file even if nothing is removed
+     * @param indexed whether the segment has an index file
      */
-    public Outcome recover(long recoveryPoint, boolean forced) throws IOException {
+    public Outcome recover(long recoveryPoint, boolean forced, boolean indexed) throws IOException {
         DiskFile log = location.openLog(false);
         try {
-            return recover(log, recoveryPoint, forced);
+            return recover(log, recoveryPoint, forced, indexed);
         } catch (IOException e) {
             log.close();
             throw e;
         }
     }
 
-    private Outcome recover(DiskFile log, long recoveryPoint, boolean forced) throws IOException {
+    private Outcome recover(DiskFile log, long recoveryPoint, boolean forced, boolean indexed) throws IOException {
         long fileSize = log.size();
         if (fileSize > Integer.MAX_VALUE) {
             throw new LogCorruptException(log.description() + " has " + fileSize
@@ -79,7 +80,7 @@ public final class SegmentRecovery {
         }
         IndexRebuild indexing = null;
         int position = 0;
-        if (recoveryPoint > baseOffset) {
+        if (indexed && recoveryPoint > baseOffset) {
             KnownIndexes known = openIndexes(log, recoveryPoint - baseOffset, fileSize);
             if (known != null) {
                 indexing = known.indexing;
@@ -87,7 +88,9 @@ public final class SegmentRecovery {
             }
         }
         if (indexing == null) {
-            location.deleteIndexes();
+            if (indexed) {
+                location.deleteIndexes();
+            }
             indexing = IndexRebuild.of(location, indexIntervalBytes);
         }
         int checkedFrom = position;
