@@ -65,6 +65,9 @@ public final class Broker implements AutoCloseable {
 
     private static final int CLOSE_SECONDS_MAX = 20;
 
+    /** Flushing 100,000 logs takes about half a minute. */
+    private static final int CLOSE_LOGS_SECONDS_MAX = 40;
+
     /** Closing a log mostly waits for flushes, and concurrent ones share a commit of the file system's journal. */
     private static final int CLOSING_THREADS = 16;
 
@@ -176,9 +179,9 @@ public final class Broker implements AutoCloseable {
     }
 
     private void onCloseLogs(Supplier<CompletableFuture<?>> step) {
-        onClose(() -> {
+        register(() -> {
             threads.diskPool.resize(Math.max(config.diskThreads(), CLOSING_THREADS));
-            return step.get();
+            step.get().get(CLOSE_LOGS_SECONDS_MAX, TimeUnit.SECONDS);
         });
     }
 
@@ -443,8 +446,7 @@ public final class Broker implements AutoCloseable {
                 part.close();
             } catch (TimeoutException e) {
                 LOG.warn(
-                        "A part of the broker has not stopped within {} s; the next start recovers the logs that stay open",
-                        CLOSE_SECONDS_MAX);
+                        "A part of the broker has not stopped in time; the next start recovers the logs that stay open");
             } catch (Exception e) {
                 LOG.error("A part of the broker failed to stop", e);
             }

@@ -74,7 +74,7 @@ final class PartitionDeleter {
         try {
             if (keepRecords) {
                 if (log != null) {
-                    Partitions.close(id, log);
+                    Partitions.close(id, log, false);
                 }
                 if (place != null) {
                     LogDirectories.renameStray(place, id.topicId());

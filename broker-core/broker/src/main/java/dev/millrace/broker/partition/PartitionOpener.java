@@ -166,7 +166,7 @@ final class PartitionOpener {
                 partition.id().topicPartition(),
                 cause.toString());
         diskPool.execute(() -> {
-            Partitions.close(partition.id(), failedLog);
+            Partitions.close(partition.id(), failedLog, false);
             partition.loop().execute(() -> scheduleOpen(partition, config, false, REOPEN_DELAY_MS_MIN));
         });
     }

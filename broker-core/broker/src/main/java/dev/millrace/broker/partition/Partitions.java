@@ -10,6 +10,7 @@ import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.RemovedReplicas;
 import dev.millrace.broker.metadata.image.TopicImage;
 import dev.millrace.broker.quota.ReplicationThrottle;
+import dev.millrace.broker.statemachine.Deadline;
 import dev.millrace.broker.statemachine.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,6 +50,9 @@ public final class Partitions implements ImageSubscriber {
 
     /** A visit may read from the disk: retention needs the timestamps of segments. */
     private static final int VISITS_PER_STEP = 128;
+
+    /** A clean shutdown creates five files for each log. After this time, small logs are only flushed. */
+    static final long HURRY_AFTER_MS = 5_000;
 
     private final PartitionSettings settings;
     private final LogDirectories directories;
@@ -406,9 +410,9 @@ public final class Partitions implements ImageSubscriber {
     }
 
     /** Returns whether the log is flushed. */
-    static boolean close(TopicIdPartition id, PartitionLog log) {
+    static boolean close(TopicIdPartition id, PartitionLog log, boolean hurried) {
         try {
-            log.close();
+            log.close(hurried);
             return true;
         } catch (IOException e) {
             LOG.error("can't close the log partition={} error={}", id.topicPartition(), e.toString());
@@ -469,6 +473,7 @@ public final class Partitions implements ImageSubscriber {
         closing = true;
         cleaner.stop();
         Countdown countdown = new Countdown(closed);
+        Deadline hurry = Deadline.after(loops.get(0).nowMs(), HURRY_AFTER_MS);
         for (Partition partition : all()) {
             countdown.acquire();
             partition
@@ -479,7 +484,9 @@ public final class Partitions implements ImageSubscriber {
                             countdown.release();
                         } else {
                             diskPool.execute(() -> {
-                                if (!close(partition.id(), log)) {
+                                boolean hurried =
+                                        hurry.hasPassed(partition.loop().nowMs());
+                                if (!close(partition.id(), log, hurried)) {
                                     closeFailed = true;
                                 }
                                 countdown.release();

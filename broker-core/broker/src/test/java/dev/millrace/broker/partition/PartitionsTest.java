@@ -314,6 +314,20 @@ class PartitionsTest extends PartitionsTestBase {
         }
 
         @Test
+        void keeps_records_after_a_shutdown_that_has_no_time_to_mark_the_logs() throws IOException {
+            partitions.close(() -> {});
+            advance(Partitions.HURRY_AFTER_MS);
+            assertThat(partitions.closedCleanly()).isTrue();
+            assertThat(List.of(disk, otherDisk)).noneMatch(one -> one.exists("orders-0/clean-shutdown"));
+            disk.failPower();
+            otherDisk.failPower();
+
+            start(entries);
+
+            assertThat(partition(ORDERS, 0).highWatermark()).isEqualTo(1);
+        }
+
+        @Test
         void keeps_records_after_a_killed_process() throws IOException {
             disk.killProcess();
             otherDisk.killProcess();

@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 final class LogClosing {
     private static final Logger LOG = LoggerFactory.getLogger(LogClosing.class);
 
+    /** Up to this size, a recovery costs about as much as reading the files of a clean shutdown. */
+    private static final long SMALL_BYTES_MAX = 64 << 10;
+
     private final LogState log;
     private final RecoveryPoint recoveryPoint;
 
@@ -23,14 +26,14 @@ final class LogClosing {
         this.recoveryPoint = recoveryPoint;
     }
 
-    /** See {@link PartitionLog#close}. */
-    void close() throws IOException {
+    /** See {@link PartitionLog#close(boolean)}. */
+    void close(boolean hurried) throws IOException {
         log.sealedLock.lock();
         try {
             if (!log.closed) {
                 log.closed = true;
                 log.retiredFiles.close();
-                closeFiles();
+                closeFiles(hurried);
             }
         } finally {
             log.sealedLock.unlock();
@@ -51,9 +54,14 @@ final class LogClosing {
         }
     }
 
-    private void closeFiles() throws IOException {
+    private void closeFiles(boolean hurried) throws IOException {
         try {
-            if (!log.hasFailed() && !log.hasCleanShutdownMark()) {
+            if (log.hasFailed() || log.hasCleanShutdownMark()) {
+                return;
+            }
+            if (hurried && log.segments.bytesFrom(0) <= SMALL_BYTES_MAX) {
+                recoveryPoint.flush();
+            } else {
                 closeCleanly();
             }
         } finally {

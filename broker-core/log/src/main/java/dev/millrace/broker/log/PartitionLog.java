@@ -354,7 +354,16 @@ public final class PartitionLog implements AutoCloseable {
      */
     @Override
     public void close() throws IOException {
-        closing.close();
+        close(false);
+    }
+
+    /**
+     * Closes the log like {@link #close()}.
+     *
+     * @param hurried whether a small log is only flushed, which creates no files. The next start recovers it.
+     */
+    public void close(boolean hurried) throws IOException {
+        closing.close(hurried);
     }
 
     /**
