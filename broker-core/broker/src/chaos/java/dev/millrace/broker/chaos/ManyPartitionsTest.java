@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -88,19 +91,85 @@ class ManyPartitionsTest {
     @Test
     void a_controller_with_a_large_heap_refuses_what_a_broker_cannot_hold() throws Exception {
         String address = "127.0.0.1:" + FreePorts.next();
-        Map<String, String> ofBroker = new HashMap<>(Map.of(
-                "controller.quorum.voters", "9@" + address,
-                "controller.listener.names", "CONTROLLER",
-                "num.partitions", "9000"));
-        Map<String, String> ofController = new HashMap<>(ofBroker);
-        ofBroker.putAll(Map.of("node.id", "1", "process.roles", "broker"));
-        ofController.putAll(
-                Map.of("node.id", "9", "process.roles", "controller", "listeners", "CONTROLLER://" + address));
-        try (var controller = new KillableBroker(subfolder("controller"), ofController);
-                var broker = new KillableBroker(subfolder("broker"), ofBroker, SMALL_HEAP)) {
+        try (var controller = controller(address);
+                var broker = broker(1, address, SMALL_HEAP)) {
             controller.awaitReady();
             assertRefuses(broker);
         }
+    }
+
+    @Test
+    void a_controller_refuses_a_move_to_a_full_broker_and_starts_the_others() throws Exception {
+        String address = "127.0.0.1:" + FreePorts.next();
+        try (var controller = controller(address);
+                var small = broker(1, address, SMALL_HEAP);
+                var large = broker(2, address, List.of("-Xmx256m"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", large.bootstrapServers()))) {
+            controller.awaitReady();
+            small.awaitReady();
+            large.awaitReady();
+            admin.createTopics(List.of(placed("on-1", 1, 1), placed("on-2", 1, 2)))
+                    .all()
+                    .get();
+            // Each halved size takes a part of the room that the larger ones leave.
+            List<NewTopic> filling = new ArrayList<>();
+            for (int partitions = 4096; partitions > 0; partitions /= 2) {
+                filling.add(placed("filling-" + partitions, partitions, 1));
+            }
+            // The rest may hold a replica without new metadata, so one more partition takes metadata alone.
+            filling.add(placed("last", 1, 2));
+            for (NewTopic topic : filling) {
+                admin.createTopics(List.of(topic))
+                        .all()
+                        .toCompletionStage()
+                        .exceptionally(full -> null)
+                        .toCompletableFuture()
+                        .get();
+            }
+
+            TopicPartition arriving = new TopicPartition("on-2", 0);
+            TopicPartition leaving = new TopicPartition("on-1", 0);
+            var both = Optional.of(new NewPartitionReassignment(List.of(1, 2)));
+            var moves = admin.alterPartitionReassignments(Map.of(arriving, both, leaving, both))
+                    .values();
+
+            moves.get(leaving).get();
+            assertThatThrownBy(moves.get(arriving)::get)
+                    .hasCauseInstanceOf(PolicyViolationException.class)
+                    .hasMessageContainingAll("on-2-0", "node 1 holds");
+        }
+    }
+
+    private static NewTopic placed(String name, int partitions, int broker) {
+        Map<Integer, List<Integer>> replicas = new HashMap<>();
+        for (int partition = 0; partition < partitions; partition++) {
+            replicas.put(partition, List.of(broker));
+        }
+        return new NewTopic(name, replicas);
+    }
+
+    private KillableBroker controller(String address) throws IOException {
+        Map<String, String> settings = inCluster(9, "controller", address);
+        settings.put("listeners", "CONTROLLER://" + address);
+        return new KillableBroker(subfolder("controller"), settings);
+    }
+
+    private KillableBroker broker(int id, String controller, List<String> options) throws IOException {
+        return new KillableBroker(subfolder("broker-" + id), inCluster(id, "broker", controller), options);
+    }
+
+    private static Map<String, String> inCluster(int id, String role, String controller) {
+        return new HashMap<>(Map.of(
+                "node.id",
+                Integer.toString(id),
+                "process.roles",
+                role,
+                "controller.quorum.voters",
+                "9@" + controller,
+                "controller.listener.names",
+                "CONTROLLER",
+                "num.partitions",
+                "9000"));
     }
 
     private Path subfolder(String name) throws IOException {

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param brokerConfigs all configs from the configuration file, by Kafka's name
  * @param cordonedLogDirs the log directories that get no new partitions
  * @param brokerCheck runs last for a change of one broker's configs
- * @param partitionLimit limits the creation of topics and partitions
+ * @param partitionLimit limits new topics, partitions and replicas
  */
 public record ControllerSettings(
         int defaultPartitions,

@@ -4,8 +4,10 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
 /**
@@ -83,18 +85,46 @@ public final class HeapBudget {
         topics += growth.existing() == 0 ? 1 : 0;
     }
 
+    /**
+     * Takes the room for the new replicas of a reassigned partition. Its old replicas stay until the new ones are in sync.
+     *
+     * @throws PolicyViolationException if a node can't hold its replica; none is counted then
+     */
+    public void takeReplicas(TopicPartition partition, Set<Integer> nodes) {
+        for (int node : nodes) {
+            Long heap = heapBytes.get(node);
+            if (heap != null && freeBytes(node, heap) < REPLICA_BYTES) {
+                throw noRoom("Partition " + partition + " can't get a new replica", node, heap, 0);
+            }
+        }
+        nodes.forEach(this::countReplica);
+    }
+
+    /** Counts a replica of an existing partition without a check. */
+    public void countReplica(int node) {
+        replicas.merge(node, 1.0, Double::sum);
+    }
+
     private void check(Growth growth, int node, long heap) {
-        double held = replicas.getOrDefault(node, 0.0);
-        double free = heap * SHARE_OF_HEAP
-                - held * REPLICA_BYTES
-                - (double) partitions * metadataBytes
-                - (topics + (growth.existing() == 0 ? 1.0 : 0.0)) * TOPIC_BYTES;
+        double free = freeBytes(node, heap) - (growth.existing() == 0 ? TOPIC_BYTES : 0);
         double bytesEach = growth.replicas().getOrDefault(node, 0.0) / growth.added() * REPLICA_BYTES + metadataBytes;
         if (bytesEach > 0 && growth.added() * bytesEach > free) {
-            throw new PolicyViolationException("Topic " + growth.topic() + " can't get " + growth.added()
-                    + " new partition(s): node " + node + " holds " + Math.round(held) + ", and its heap of "
-                    + (heap >> 20) + " MB has room for " + (long) Math.max(0, free / bytesEach)
-                    + " more. Delete topics, or restart the node with a larger MILLRACE_HEAP.");
+            String refusal = "Topic " + growth.topic() + " can't get " + growth.added() + " new partition(s)";
+            throw noRoom(refusal, node, heap, (long) Math.max(0, free / bytesEach));
         }
+    }
+
+    private double freeBytes(int node, long heap) {
+        return heap * SHARE_OF_HEAP
+                - replicas.getOrDefault(node, 0.0) * REPLICA_BYTES
+                - (double) partitions * metadataBytes
+                - (double) topics * TOPIC_BYTES;
+    }
+
+    private PolicyViolationException noRoom(String refusal, int node, long heap, long room) {
+        return new PolicyViolationException(refusal + ": node " + node + " holds "
+                + Math.round(replicas.getOrDefault(node, 0.0)) + ", and its heap of " + (heap >> 20)
+                + " MB has room for " + room
+                + " more. Delete topics, or restart the node with a larger MILLRACE_HEAP.");
     }
 }

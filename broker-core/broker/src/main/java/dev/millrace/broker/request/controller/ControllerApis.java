@@ -70,9 +70,7 @@ public final class ControllerApis {
                 ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
                 call -> call.controller.assignReplicasToDirs(call.context, call.data()));
         operations.put(ApiKeys.ELECT_LEADERS, call -> call.controller.electLeaders(call.context, call.data()));
-        operations.put(
-                ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
-                call -> call.controller.alterPartitionReassignments(call.context, call.data()));
+        operations.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, TopicOperations::reassign);
         operations.put(
                 ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                 call -> call.controller.listPartitionReassignments(call.context, call.data()));

@@ -7,26 +7,31 @@ import dev.millrace.broker.metadata.controller.ReplicaCounts;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.ImageChange;
+import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.metadata.image.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 
 /**
- * Refuses the partitions that a node of the cluster can't hold, before Kafka's controller creates them. Admitted
+ * Refuses the partitions that a node of the cluster can't hold, before Kafka's controller creates or moves them. Admitted
  * partitions count from then on, so concurrent requests can't share the same room. Invalid requests pass, for the
  * controller to refuse. Any thread.
  */
@@ -43,7 +48,11 @@ public final class PartitionAdmission {
         /** The reasons, by topic. */
         final Map<String, String> refused = new LinkedHashMap<>();
 
+        /** The reasons against reassignments. */
+        final Map<TopicPartition, String> refusedMoves = new LinkedHashMap<>();
+
         private final List<Growth> admitted = new ArrayList<>();
+        private final Map<TopicPartition, List<Integer>> admittedMoves = new HashMap<>();
     }
 
     /** @param heapOfBroker in bytes; empty for a broker that has registered none */
@@ -106,6 +115,40 @@ public final class PartitionAdmission {
         return admit(wanted);
     }
 
+    /** Decides on reassignments, each alone. Call {@link #release} afterwards. */
+    synchronized Verdict admitMoves(Collection<ReassignableTopic> topics) {
+        HeapBudget budget = budget(Set.of());
+        Verdict verdict = new Verdict();
+        for (ReassignableTopic topic : topics) {
+            for (ReassignablePartition move : topic.partitions()) {
+                TopicPartition partition = new TopicPartition(topic.name(), move.partitionIndex());
+                try {
+                    // A cancellation names no replicas.
+                    if (move.replicas() != null) {
+                        budget.takeReplicas(partition, newReplicas(partition, move.replicas()));
+                        verdict.admittedMoves.put(partition, move.replicas());
+                    }
+                } catch (PolicyViolationException full) {
+                    verdict.refusedMoves.put(partition, String.valueOf(full.getMessage()));
+                }
+            }
+        }
+        inFlight.add(verdict);
+        return verdict;
+    }
+
+    /** Returns the brokers that the image does not count yet; none for an unknown partition. */
+    private Set<Integer> newReplicas(TopicPartition id, List<Integer> target) {
+        TopicImage topic = image.topic(id.topic());
+        PartitionImage partition = topic == null ? null : topic.partition(id.partition());
+        if (partition == null) {
+            return Set.of();
+        }
+        Set<Integer> brokers = new TreeSet<>(target);
+        partition.replicas().forEach(brokers::remove);
+        return brokers;
+    }
+
     /** Ends a request, once the image has its result. */
     synchronized void release(Verdict verdict) {
         inFlight.remove(verdict);
@@ -123,10 +166,9 @@ public final class PartitionAdmission {
         return new Growth(topic, existing, factor > 0 ? added : 0, replicas);
     }
 
-    private Verdict admit(List<Growth> wanted) {
+    /** Returns the room that the image and the requests in flight leave, but for the growth of the named topics. */
+    private HeapBudget budget(Set<String> names) {
         HeapBudget budget = HeapBudget.ofCluster(settings.partitionLimit(), heaps(), image, counts);
-        Set<String> names = new HashSet<>();
-        wanted.forEach(growth -> names.add(growth.topic()));
         // Requests for the same topic, as in automatic creation, ask for the same partitions.
         Map<String, Growth> pending = new LinkedHashMap<>();
         inFlight.stream()
@@ -134,7 +176,15 @@ public final class PartitionAdmission {
                 .filter(growth -> !names.contains(growth.topic()) && !isInImage(growth))
                 .forEach(growth -> pending.merge(growth.topic(), growth, (a, b) -> a.added() >= b.added() ? a : b));
         pending.values().forEach(budget::count);
+        for (Verdict earlier : inFlight) {
+            earlier.admittedMoves.forEach(
+                    (partition, target) -> newReplicas(partition, target).forEach(budget::countReplica));
+        }
+        return budget;
+    }
 
+    private Verdict admit(List<Growth> wanted) {
+        HeapBudget budget = budget(wanted.stream().map(Growth::topic).collect(Collectors.toSet()));
         Verdict verdict = new Verdict();
         for (Growth growth : wanted) {
             try {

@@ -1,14 +1,21 @@
 package dev.millrace.broker.request.controller;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
@@ -87,6 +94,31 @@ final class TopicOperations {
                                     .setErrorCode(NO_ROOM)
                                     .setErrorMessage(cause)));
                     response.results().addAll(results);
+                    return response;
+                });
+    }
+
+    static CompletableFuture<AlterPartitionReassignmentsResponseData> reassign(ControllerCall call) {
+        AlterPartitionReassignmentsRequestData request =
+                call.<AlterPartitionReassignmentsRequestData>data().duplicate();
+        PartitionAdmission.Verdict verdict = call.services.admission().admitMoves(request.topics());
+        request.topics().forEach(topic -> topic.partitions()
+                .removeIf(move ->
+                        verdict.refusedMoves.containsKey(new TopicPartition(topic.name(), move.partitionIndex()))));
+        return call.controller
+                .alterPartitionReassignments(call.context, request)
+                .whenComplete((response, error) -> release(call, verdict))
+                .thenApply(response -> {
+                    // The controller answers for each topic of the request, also for one without partitions.
+                    Map<String, ReassignableTopicResponse> topics = new HashMap<>();
+                    response.responses().forEach(topic -> topics.put(topic.name(), topic));
+                    verdict.refusedMoves.forEach(
+                            (partition, cause) -> Objects.requireNonNull(topics.get(partition.topic()))
+                                    .partitions()
+                                    .add(new ReassignablePartitionResponse()
+                                            .setPartitionIndex(partition.partition())
+                                            .setErrorCode(NO_ROOM)
+                                            .setErrorMessage(cause)));
                     return response;
                 });
     }

@@ -8,13 +8,19 @@ import dev.millrace.broker.metadata.image.ClusterSamples;
 import dev.millrace.broker.metadata.image.ImageBuilder;
 import dev.millrace.broker.metadata.image.ImageChange;
 import dev.millrace.broker.metadata.image.MetadataEvent;
+import dev.millrace.broker.metadata.image.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Broker 1 has room for 193 replicas. Broker 2 has registered no heap. */
@@ -42,12 +48,29 @@ class PartitionAdmissionTest {
     }
 
     private void publishOnBroker1(String name, int partitions) {
-        List<MetadataEvent> events =
-                new ArrayList<>(List.of(new MetadataEvent.TopicCreated(name, ClusterSamples.id(1))));
+        publishOn(1, name, partitions);
+    }
+
+    private void publishOn(int broker, String name, int partitions) {
+        Uuid id = ClusterSamples.id(broker);
+        List<MetadataEvent> events = new ArrayList<>(List.of(new MetadataEvent.TopicCreated(name, id)));
         for (int i = 0; i < partitions; i++) {
-            events.add(new MetadataEvent.PartitionAdded(ClusterSamples.id(1), ClusterSamples.onBroker1(i, 0)));
+            events.add(new MetadataEvent.PartitionAdded(
+                    id, new PartitionImage(i, broker, 0, 0, List.of(broker), List.of(broker))));
         }
         publish(events);
+    }
+
+    /** @param replicas null cancels the reassignments */
+    private PartitionAdmission.Verdict move(String name, List<Integer> replicas, int... partitions) {
+        ReassignableTopic topic = new ReassignableTopic().setName(name);
+        for (int partition : partitions) {
+            topic.partitions()
+                    .add(new ReassignablePartition()
+                            .setPartitionIndex(partition)
+                            .setReplicas(replicas));
+        }
+        return admission.admitMoves(List.of(topic));
     }
 
     private PartitionAdmission.Verdict admit(String name, int partitions, int factor) {
@@ -111,5 +134,40 @@ class PartitionAdmissionTest {
         assertThat(admit("a", 1, 1).refused).isEmpty();
         assertThat(admit("negative", -5, 1).refused).isEmpty();
         assertThat(admit("__transaction_state", 50, 2).refused).isEmpty();
+    }
+
+    @Nested
+    class WithRoomForTwoMoreReplicas {
+        @BeforeEach
+        void fill_broker_1() {
+            publishOn(1, "a", 190);
+            publishOn(2, "b", 5);
+        }
+
+        @Test
+        void refuses_the_moves_beyond_the_room() {
+            var refused = move("b", List.of(1), 0, 1, 2).refusedMoves;
+
+            assertThat(refused).containsOnlyKeys(new TopicPartition("b", 2));
+            assertThat(refused.get(new TopicPartition("b", 2))).contains("Partition b-2", "node 1 holds 192");
+        }
+
+        @Test
+        void moves_in_flight_keep_their_room_until_they_are_released() {
+            PartitionAdmission.Verdict first = move("b", List.of(2, 1), 0, 1);
+
+            assertThat(move("b", List.of(1), 2).refusedMoves).hasSize(1);
+            assertThat(admitOn(1, 1).refused).hasSize(1);
+            admission.release(first);
+            assertThat(move("b", List.of(1), 2).refusedMoves).isEmpty();
+        }
+
+        @Test
+        void admits_moves_that_need_no_room_and_leaves_errors_to_the_controller() {
+            assertThat(move("a", List.of(2, 1), 0, 1, 2).refusedMoves).isEmpty();
+            assertThat(move("b", null, 0, 1, 2).refusedMoves).isEmpty();
+            assertThat(move("b", List.of(1), -1, 5, 6).refusedMoves).isEmpty();
+            assertThat(move("unknown", List.of(1), 0, 1, 2).refusedMoves).isEmpty();
+        }
     }
 }
