@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Prints the memory of a node with 100,000 partitions and 4,096 descriptors, and the time of its start after a kill.
+ * Prints the memory of a node with 100,000 partitions and 4,096 descriptors, and the times of its starts and its stop.
  * {@code -Dpartitions} and {@code -Dheap} change the size.
  */
 @Tag("bench")
@@ -20,9 +20,9 @@ class ManyPartitionsBench {
     private static final int PARTITIONS = Integer.getInteger("partitions", 100_000);
     private static final int OPEN_FILES = 4096;
 
-    /** The compiler and the collector as bin/millrace sets them. */
-    private static final List<String> OPTIONS =
-            List.of("-Xms8m", "-Xmx" + System.getProperty("heap", "850m"), "-XX:TieredStopAtLevel=4");
+    /** The compiler and the collector as bin/millrace sets them, with the heap of docs/running.md. */
+    private static final List<String> OPTIONS = List.of(
+            "-Xms96m", "-XX:NewSize=64m", "-Xmx" + System.getProperty("heap", "850m"), "-XX:TieredStopAtLevel=4");
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -39,15 +39,24 @@ class ManyPartitionsBench {
             System.out.println(broker.measure());
 
             broker.kill();
+            restart(broker, partitions, "a kill");
+
             startNanos = System.nanoTime();
-            broker.start();
-            broker.awaitReady();
-            print("all open after a kill", startNanos);
-            partitions.readAll();
-            print("read again", startNanos);
-            System.out.println(broker.measure());
+            broker.terminate();
+            print("stopped by SIGTERM", startNanos);
+            restart(broker, partitions, "SIGTERM");
             assertThat(broker.output()).content().doesNotContain("WARNING", "SEVERE");
         }
+    }
+
+    private static void restart(KillableBroker broker, ManyPartitions partitions, String after) throws Exception {
+        long startNanos = System.nanoTime();
+        broker.start();
+        broker.awaitReady();
+        print("all open after " + after + ", with " + broker.cpuTime().toSeconds() + " s of CPU", startNanos);
+        partitions.readAll();
+        print("read again", startNanos);
+        System.out.println(broker.measure());
     }
 
     private static void print(String step, long startNanos) {
