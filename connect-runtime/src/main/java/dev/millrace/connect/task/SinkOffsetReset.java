@@ -90,7 +90,8 @@ final class SinkOffsetReset {
                     : null;
             long passed = Math.max(position, offsets.committed(partition));
             // A connector's own offset lies before the markers and filtered records that its group has passed.
-            long read = position < offsets.accepted().confirmedEnd(partition) ? position : passed;
+            // It may also be that of its last record, which our sinks read again to recognize their topic.
+            long read = position < offsets.accepted().confirmedEnd(partition) - 1 ? position : passed;
             Set<TopicPartition> one = Set.of(partition);
             long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
             long next = cut != null

@@ -78,7 +78,7 @@ class SinkOffsetResetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "4,"})
+    @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "3,", "4,"})
     void a_target_that_has_gone_back_loses_the_records_that_it_had(long position, String warning) {
         var before = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
         var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
