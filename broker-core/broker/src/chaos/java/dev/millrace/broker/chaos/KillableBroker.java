@@ -28,7 +28,7 @@ final class KillableBroker implements AutoCloseable {
     private final Path output;
     private final int port;
     private final List<String> command = new ArrayList<>();
-    private final BlockingQueue<String> measured = new LinkedBlockingQueue<>();
+    private BlockingQueue<String> measured = new LinkedBlockingQueue<>();
     private Process process;
     private Thread reading;
     private CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -105,11 +105,13 @@ final class KillableBroker implements AutoCloseable {
     void start() {
         CompletableFuture<Void> started = new CompletableFuture<>();
         ready = started;
+        BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+        measured = answers;
         try {
             Process fresh =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             process = fresh;
-            reading = new Thread(() -> copyOutput(fresh, started));
+            reading = new Thread(() -> copyOutput(fresh, started, answers));
             reading.setDaemon(true);
             reading.start();
         } catch (IOException e) {
@@ -117,7 +119,7 @@ final class KillableBroker implements AutoCloseable {
         }
     }
 
-    private void copyOutput(Process of, CompletableFuture<Void> started) {
+    private void copyOutput(Process of, CompletableFuture<Void> started, BlockingQueue<String> answers) {
         try (BufferedReader lines = of.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter to =
                         Files.newBufferedWriter(output, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -128,10 +130,10 @@ final class KillableBroker implements AutoCloseable {
                 if (line.startsWith(BrokerProcess.READY)) {
                     started.complete(null);
                 } else if (line.startsWith(BrokerProcess.MEASURED)) {
-                    measured.add(line);
+                    answers.add(line);
                 }
             }
-            measured.add(BrokerProcess.ENDED);
+            answers.add(BrokerProcess.ENDED);
             started.completeExceptionally(new IllegalStateException("The broker ended, see " + output));
         } catch (IOException e) {
             started.completeExceptionally(e);
