@@ -7,9 +7,11 @@ import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
@@ -25,6 +27,10 @@ import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
  */
 final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> {
 
+    /** A hash map takes quadratic time for partitions with equal hash codes, and the decoder lets those pass here. */
+    private static final Comparator<TopicPartition> ORDER =
+            Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
     private final TransactionContext transactions;
 
     WriteTxnMarkersHandler(TransactionContext transactions) {
@@ -37,7 +43,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
     }
 
     /** The result for one partition. */
-    private record Written(long producerId, TopicPartition partition, Errors outcome) {}
+    record Written(long producerId, TopicPartition partition, Errors outcome) {}
 
     @Override
     public AccessRule<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> rule() {
@@ -76,11 +82,11 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
         }
     }
 
-    private static WriteTxnMarkersResponseData answer(List<TxnMarkerEntry> markers, List<Written> written) {
+    static WriteTxnMarkersResponseData answer(List<TxnMarkerEntry> markers, List<Written> written) {
         Map<Long, Map<TopicPartition, Errors>> errors = new HashMap<>();
-        markers.forEach(marker -> errors.put(marker.producerId(), new HashMap<>()));
+        markers.forEach(marker -> errors.put(marker.producerId(), new TreeMap<>(ORDER)));
         for (Written one : written) {
-            errors.computeIfAbsent(one.producerId(), id -> new HashMap<>()).put(one.partition(), one.outcome());
+            errors.computeIfAbsent(one.producerId(), id -> new TreeMap<>(ORDER)).put(one.partition(), one.outcome());
         }
         return new WriteTxnMarkersResponse(errors).data();
     }
