@@ -39,6 +39,9 @@ public final class UnknownSettings {
     /** A longer list of settings would hide the message. */
     private static final int LISTED_MAX = 40;
 
+    /** Each costs a comparison with all known names, and a request can have 50,000. */
+    static final int MISTAKES_MAX = 100;
+
     /**
      * A remark on a setting.
      *
@@ -64,12 +67,17 @@ public final class UnknownSettings {
         known.addAll(OwnSettings.names());
     }
 
-    /** Returns a remark for each unknown setting, by name. */
+    /** Returns a remark for each unknown setting, by name. Stops after {@link #MISTAKES_MAX} mistakes. */
     public SortedMap<String, Remark> in(Map<String, String> config) {
         SortedMap<String, Remark> remarks = new TreeMap<>();
+        int mistakes = 0;
         for (String setting : config.keySet()) {
             if (!known.contains(setting) && !isForTopics(setting) && !isReadByDebezium(setting, config)) {
-                remark(setting).ifPresent(remark -> remarks.put(setting, remark));
+                Optional<Remark> remark = remark(setting);
+                remark.ifPresent(found -> remarks.put(setting, found));
+                if (remark.filter(Remark::mistake).isPresent() && ++mistakes == MISTAKES_MAX) {
+                    break;
+                }
             }
         }
         return remarks;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class UnknownSettingsTest {
@@ -119,5 +121,13 @@ class UnknownSettingsTest {
         assertThat(in("topic.creation.defualt.partitions"))
                 .containsExactly("unknown setting topic.creation.defualt.partitions: did you mean"
                         + " topic.creation.default.partitions?");
+    }
+
+    @Test
+    void end_after_many_mistakes() {
+        Map<String, String> config =
+                IntStream.range(0, 50_000).boxed().collect(Collectors.toMap(number -> "x" + number, number -> "y"));
+
+        assertThat(CHECK.in(config)).hasSize(UnknownSettings.MISTAKES_MAX);
     }
 }
