@@ -19,6 +19,7 @@
 
   <modules>
     <module>build-compiler</module>
+    <module>rows</module>
     <module>broker-core</module>
     <module>connect-runtime</module>
     <module>connectors</module>
@@ -67,7 +68,6 @@
     <parquet-floor.version>2.3</parquet-floor.version>
     <!-- The version that kafka-clients brings. -->
     <zstd.version>1.5.6-10</zstd.version>
-    <commons-text.version>1.14.0</commons-text.version>
     <jsoup.version>1.24.1</jsoup.version>
     <java-websocket.version>1.6.0</java-websocket.version>
     <commons-rng.version>1.7</commons-rng.version>
@@ -216,7 +216,12 @@
       </dependency>
       <dependency>
         <groupId>dev.millrace</groupId>
-        <artifactId>millrace-connector-values</artifactId>
+        <artifactId>millrace-connector-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-rows</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -419,11 +424,6 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-text</artifactId>
-        <version>${commons-text.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.cel</groupId>

@@ -71,6 +71,7 @@
                     <exclude>org.apache.kafka:kafka-streams</exclude>
                   </excludes>
                   <includes>
+                    <include>dev.millrace:millrace-rows</include>
                     <include>dev.millrace:millrace-log</include>
                     <include>dev.millrace:millrace-coordinators</include>
                   </includes>

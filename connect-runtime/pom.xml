@@ -35,8 +35,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-text</artifactId>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-rows</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -87,6 +87,9 @@
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                     <exclude>org.apache.kafka:connect-runtime</exclude>
                   </excludes>
+                  <includes>
+                    <include>dev.millrace:millrace-rows</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -23,8 +23,8 @@
     <module>round-trip</module>
     <module>social</module>
     <module>storage</module>
+    <module>support</module>
     <module>transforms</module>
-    <module>values</module>
   </modules>
 
   <build>

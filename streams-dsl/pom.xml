@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
+      <artifactId>millrace-rows</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
       <artifactId>millrace-avro-serde</artifactId>
     </dependency>
     <dependency>
@@ -94,6 +98,7 @@
                     <exclude>org.apache.kafka:connect-*</exclude>
                   </excludes>
                   <includes>
+                    <include>dev.millrace:millrace-rows</include>
                     <include>dev.millrace:millrace-avro-serde</include>
                   </includes>
                 </bannedDependencies>

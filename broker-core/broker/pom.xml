@@ -90,8 +90,8 @@
       <artifactId>pcollections</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-text</artifactId>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-rows</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.re2j</groupId>

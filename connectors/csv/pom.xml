@@ -20,7 +20,11 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-values</artifactId>
+      <artifactId>millrace-rows</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-support</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -76,7 +80,8 @@
                   </excludes>
                   <includes>
                     <include>dev.millrace:millrace-connector-storage</include>
-                    <include>dev.millrace:millrace-connector-values</include>
+                    <include>dev.millrace:millrace-rows</include>
+                    <include>dev.millrace:millrace-connector-support</include>
                   </includes>
                 </bannedDependencies>
               </rules>

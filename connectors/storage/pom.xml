@@ -18,7 +18,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-values</artifactId>
+      <artifactId>millrace-rows</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-support</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -128,7 +132,8 @@
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                   </excludes>
                   <includes>
-                    <include>dev.millrace:millrace-connector-values</include>
+                    <include>dev.millrace:millrace-rows</include>
+                    <include>dev.millrace:millrace-connector-support</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-values</artifactId>
+      <artifactId>millrace-rows</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -71,7 +71,7 @@
                     <exclude>dev.millrace:*:*:*:runtime</exclude>
                   </excludes>
                   <includes>
-                    <include>dev.millrace:millrace-connector-values</include>
+                    <include>dev.millrace:millrace-rows</include>
                   </includes>
                 </bannedDependencies>
               </rules>

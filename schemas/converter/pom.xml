@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-values</artifactId>
+      <artifactId>millrace-rows</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -50,7 +50,7 @@
                   </excludes>
                   <includes>
                     <include>dev.millrace:millrace-avro-serde</include>
-                    <include>dev.millrace:millrace-connector-values</include>
+                    <include>dev.millrace:millrace-rows</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-values</artifactId>
+      <artifactId>millrace-rows</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.ws.rs</groupId>

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline;
 
-import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.rows.NearestName;
 import java.util.Collection;
 
 /** Phrases the hints of error messages. */

@@ -2,11 +2,16 @@ package dev.millrace.connect.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connect.json.Envelopes.Payload;
 import dev.millrace.connect.json.WrittenSchemas.Prepared;
+import dev.millrace.rows.json.Envelopes;
+import dev.millrace.rows.json.Envelopes.Payload;
+import dev.millrace.rows.json.JsonInput;
+import dev.millrace.rows.json.JsonOutput;
+import dev.millrace.rows.json.SchemaCache;
+import dev.millrace.rows.json.SchemaHeader;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
@@ -14,6 +19,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.json.JsonConverterConfig;
+import org.apache.kafka.connect.storage.ConverterType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +30,17 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("NullAway.Init") // A plugin is configured after its construction.
 public final class ExactJsonConverter extends JsonConverter {
 
-    private static final int SPARE_OUTPUT_BYTES_MAX = 64 << 10;
+    /** The setting that has plain JSON written with a {@link SchemaHeader}. */
+    public static final String SCHEMA_HEADER = "schema.header";
 
-    /** The output of the record before, unless a thread is using it or that record has failed. */
-    private final AtomicReference<@Nullable RecordOutput> spareOutput = new AtomicReference<>();
-
+    private boolean isKey;
     private boolean schemasEnabled;
     private boolean writesHeader;
     private Place place;
-    private ValueReader reader;
-    private ValueWriter writer;
-    private Envelopes envelopes;
-    private SchemaHeader schemaHeader;
+    private Plan schemaless;
+    private Envelopes<Plan> envelopes;
+    private SchemaCache<Plan> headerSchemas;
+    private JsonOutput output;
     private WrittenSchemas writtenSchemas;
 
     /** The schema of all records, from {@code schema.content}. Records that are read then have no envelope. */
@@ -50,24 +55,29 @@ public final class ExactJsonConverter extends JsonConverter {
         super.configure(settings);
         var config = new JsonConverterConfig(settings);
         schemasEnabled = config.schemasEnabled();
-        Object header = settings.get(SchemaHeader.SETTING);
+        Object header = settings.get(SCHEMA_HEADER);
         writesHeader = !schemasEnabled
                 && header != null
-                && (Boolean) ConfigDef.parseType(SchemaHeader.SETTING, header, ConfigDef.Type.BOOLEAN);
+                && (Boolean) ConfigDef.parseType(SCHEMA_HEADER, header, ConfigDef.Type.BOOLEAN);
+        isKey = config.type() == ConverterType.KEY;
         place = new Place(config.type().getName());
         var defaults = new NullDefaults(
                 config.replaceNullWithDefault(),
                 settings.containsKey(JsonConverterConfig.REPLACE_NULL_WITH_DEFAULT_CONFIG));
-        reader = new ValueReader(place, defaults);
-        writer = new ValueWriter(place, config.decimalFormat(), defaults);
+        var decoders = new ValueDecoders(place, defaults);
+        var encoders = new ValueEncoders(place, config.decimalFormat(), defaults);
         var quietDefaults = new NullDefaults(config.replaceNullWithDefault(), true);
-        var schemaReader = new SchemaReader(quietDefaults);
+        var schemaReader = new SchemaReader(decoders, quietDefaults);
         var schemaWriter = new SchemaWriter(place, config.decimalFormat(), quietDefaults);
-        envelopes = new Envelopes(schemaReader, place, config.schemaCacheSize());
-        schemaHeader = new SchemaHeader(schemaReader, config.type().getName());
+        schemaless = decoders.plan(null);
+        envelopes = new Envelopes<>(schemaReader::plan, config.schemaCacheSize());
+        headerSchemas = new SchemaCache<>(schemaReader::plan, config.schemaCacheSize());
         writtenSchemas = new WrittenSchemas(
-                schemasEnabled || writesHeader ? schemaWriter : null, schemasEnabled, config.schemaCacheSize());
-        spareOutput.set(null); // Its limit of nesting depends on the settings.
+                encoders,
+                schemasEnabled || writesHeader ? schemaWriter : null,
+                schemasEnabled,
+                config.schemaCacheSize());
+        output = new JsonOutput(schemasEnabled ? JsonText.ENVELOPED : JsonText.RECORDS);
         byte[] content = config.schemaContent();
         try {
             fixedPlan = content == null || !schemasEnabled ? null : schemaReader.plan(content);
@@ -83,19 +93,7 @@ public final class ExactJsonConverter extends JsonConverter {
         }
         Prepared prepared = writtenSchemas.of(schema);
         try {
-            RecordOutput output = spareOutput.getAndSet(null);
-            if (output == null) {
-                output = new RecordOutput(schemasEnabled ? JsonText.ENVELOPED : JsonText.RECORDS);
-            }
-            writer.write(output.json, prepared.plan, value);
-            if (schemasEnabled) {
-                output.json.writeRaw('}');
-            }
-            byte[] record = output.take(prepared.prefix);
-            if (record.length - prepared.prefix.length <= SPARE_OUTPUT_BYTES_MAX) {
-                spareOutput.setRelease(output);
-            }
-            return record;
+            return output.write(prepared.prefix, prepared.encoder, value, place::unwritable);
         } catch (IOException e) { // Only the limit of nesting.
             throw place.notJson(e);
         } catch (StackOverflowError e) {
@@ -108,7 +106,7 @@ public final class ExactJsonConverter extends JsonConverter {
             String topic, @Nullable Headers headers, @Nullable Schema schema, @Nullable Object value) {
         byte[] json = fromConnectData(topic, schema, value);
         if (writesHeader && headers != null && schema != null && json != null) {
-            schemaHeader.write(headers, json, writtenSchemas.of(schema).text);
+            headers.add(SchemaHeader.name(isKey), SchemaHeader.of(json, writtenSchemas.of(schema).text));
         }
         return json;
     }
@@ -125,10 +123,10 @@ public final class ExactJsonConverter extends JsonConverter {
         }
         try {
             byte[] record = JsonText.toUtf8(bytes);
-            Plan plan = fixedPlan != null || headers == null ? fixedPlan : schemaHeader.planFor(headers, bytes);
-            return schemasEnabled && plan == null
+            Plan plan = fixedPlan != null ? fixedPlan : ofHeader(SchemaHeader.find(headers, isKey, bytes));
+            return schemasEnabled && plan.schema() == null
                     ? readEnvelope(record)
-                    : read(JsonText.RECORDS, record, new Payload(plan, 0, record.length));
+                    : read(JsonText.RECORDS, record, new Payload<>(plan, 0, record.length));
         } catch (IOException e) {
             throw place.notJson(e);
         } catch (StackOverflowError e) {
@@ -136,18 +134,36 @@ public final class ExactJsonConverter extends JsonConverter {
         }
     }
 
+    private Plan ofHeader(byte @Nullable [] header) throws IOException {
+        return header == null ? schemaless : Objects.requireNonNull(headerSchemas.ofHeader(header));
+    }
+
     private SchemaAndValue readEnvelope(byte[] record) throws IOException {
-        Payload payload = envelopes.open(record);
+        Payload<Plan> payload = envelopes.known(record);
         try {
-            return read(JsonText.ENVELOPED, record, payload);
+            return read(JsonText.ENVELOPED, record, payload != null ? payload : parseEnvelope(record));
         } catch (IOException | DataException e) {
-            envelopes.parse(record); // A fault of the whole record comes first, as it does with a new schema.
+            if (payload != null) {
+                parseEnvelope(record); // A fault of the whole record comes first, as it does with a new schema.
+            }
             throw e;
         }
     }
 
-    private SchemaAndValue read(JsonFactory factory, byte[] record, Payload payload) throws IOException {
-        try (JsonParser json = JsonText.parser(factory, record, payload.start(), payload.end())) {
+    private Payload<Plan> parseEnvelope(byte[] record) throws IOException {
+        try (JsonParser json = JsonInput.parser(JsonText.RECORDS, record, 0, record.length)) {
+            json.nextToken();
+            Payload<Plan> payload = envelopes.parse(record, json);
+            if (payload == null) {
+                throw place.noEnvelope();
+            }
+            place.requireEnd(json);
+            return payload;
+        }
+    }
+
+    private SchemaAndValue read(JsonFactory factory, byte[] record, Payload<Plan> payload) throws IOException {
+        try (JsonParser json = JsonInput.parser(factory, record, payload.start(), payload.end())) {
             if (json.nextToken() == null) {
                 if (schemasEnabled) {
                     throw place.refuse(json.getParsingContext(), "is empty: write JSON, or null");
@@ -155,9 +171,9 @@ public final class ExactJsonConverter extends JsonConverter {
                 return SchemaAndValue.NULL;
             }
             Plan plan = payload.plan();
-            Object value = reader.read(json, plan);
+            Object value = place.read(plan.decoder(), json);
             place.requireEnd(json);
-            return new SchemaAndValue(plan == null ? null : plan.schema, value);
+            return new SchemaAndValue(plan.schema(), value);
         }
     }
 }

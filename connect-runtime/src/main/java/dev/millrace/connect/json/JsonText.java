@@ -3,21 +3,19 @@ package dev.millrace.connect.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.core.io.ContentReference;
 import com.fasterxml.jackson.core.io.IOContext;
 import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import org.apache.kafka.common.utils.Utils;
 
-/** Sets up Jackson as Kafka's converter does, and refuses the broken characters that Jackson would turn into others. */
+/** Sets up Jackson as Kafka's converter does, and reads its other encodings than UTF-8. */
 final class JsonText {
 
     static final JsonFactory RECORDS = factory(StreamReadConstraints.DEFAULT_MAX_DEPTH);
@@ -37,8 +35,7 @@ final class JsonText {
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(depthMax)
                         .build())
-                .build()
-                .setRootValueSeparator(null); // One generator writes many records.
+                .build();
     }
 
     /** Returns the text in UTF-8 without a byte order mark; the same array if it has that form. */
@@ -52,24 +49,5 @@ final class JsonText {
         CharBuffer text = Charset.forName(encoding.getJavaName()).newDecoder().decode(ByteBuffer.wrap(json));
         text.position(text.hasRemaining() && text.get(0) == '\uFEFF' ? 1 : 0);
         return Utils.toArray(UTF_8.newEncoder().encode(text));
-    }
-
-    static JsonParser parser(JsonFactory factory, byte[] utf8, int start, int end) throws IOException {
-        for (int i = start; i < end - 1; i++) {
-            if (utf8[i] < 0 && !isInUnicode(utf8[i] & 0xFF, utf8[i + 1] & 0xFF)) {
-                throw new CharConversionException();
-            }
-        }
-        return factory.createParser(utf8, start, end - start);
-    }
-
-    /** Excludes surrogates, and four bytes that stand for no supplementary character (RFC 3629, section 4). */
-    private static boolean isInUnicode(int first, int second) {
-        return switch (first) {
-            case 0xED -> second < 0xA0;
-            case 0xF0 -> second >= 0x90;
-            case 0xF4 -> second < 0x90;
-            default -> first < 0xF5;
-        };
     }
 }

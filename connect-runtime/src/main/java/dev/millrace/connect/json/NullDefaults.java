@@ -1,6 +1,7 @@
 package dev.millrace.connect.json;
 
 import com.fasterxml.jackson.core.JsonStreamContext;
+import dev.millrace.rows.ValueException;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +19,14 @@ final class NullDefaults {
     NullDefaults(boolean replaces, boolean isSet) {
         this.replaces = replaces;
         this.isKnown = isSet;
+    }
+
+    static ValueException required() {
+        return new ValueException("is null, but is required: make it optional in the schema");
+    }
+
+    boolean allowsNull(Schema schema) {
+        return schema.isOptional() || forAbsent(schema) != null;
     }
 
     /** Returns the value of a field that the record leaves out. */

@@ -1,10 +1,13 @@
 package dev.millrace.connect.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.json.JsonDecoder;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,6 +24,27 @@ record Place(String part) {
     /** Returns the error for the current field. {@code problem} is the rest of the sentence, without the field's content. */
     DataException refuse(JsonStreamContext context, String problem) {
         return new DataException(name(context) + " " + problem);
+    }
+
+    /** The message begins as Kafka's, which users search for. */
+    DataException noEnvelope() {
+        return new DataException("JsonConverter with schemas.enable requires \"schema\" and \"payload\" fields and"
+                + " may not contain additional fields. For plain JSON, set " + part
+                + ".converter.schemas.enable=false");
+    }
+
+    /** Reads the value that starts at the current token. */
+    @Nullable
+    Object read(JsonDecoder decoder, JsonParser json) throws IOException {
+        try {
+            return decoder.read(json);
+        } catch (ValueException e) {
+            throw refuse(json.getParsingContext(), e.reason());
+        }
+    }
+
+    DataException unwritable(ValueException cause, JsonGenerator json) {
+        return refuse(json.getOutputContext(), cause.reason());
     }
 
     /** Returns the start of a sentence about the current field. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.DataException;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a schema in the notation of Kafka's JSON converter. Default values are read as exactly as a payload. Immutable. */
 final class SchemaReader {
@@ -23,17 +22,18 @@ final class SchemaReader {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private final ValueDecoders decoders;
     private final NullDefaults defaults;
 
-    SchemaReader(NullDefaults defaults) {
+    /** @param defaults for the nulls within default values */
+    SchemaReader(ValueDecoders decoders, NullDefaults defaults) {
+        this.decoders = decoders;
         this.defaults = defaults;
     }
 
-    /** Returns null for JSON's null. */
-    @Nullable
     Plan plan(byte[] text) throws IOException {
         JsonNode json = JSON.readTree(text);
-        return json.isNull() ? null : Plan.of(read(json, "the schema"));
+        return decoders.plan(json.isNull() ? null : read(json, "the schema"));
     }
 
     /** {@code title} names this part of the schema in errors. */
@@ -52,8 +52,8 @@ final class SchemaReader {
         if (json.has("default")) {
             try (JsonParser value = json.get("default").traverse()) {
                 value.nextToken();
-                var reader = new ValueReader(new Place("default in " + title), defaults);
-                schema.defaultValue(reader.read(value, Plan.of(schema)));
+                var place = new Place("default in " + title);
+                schema.defaultValue(place.read(new ValueDecoders(place, defaults).of(schema), value));
             }
         }
         return schema.build();

@@ -3,8 +3,10 @@ package dev.millrace.connect.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.millrace.rows.ValueException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -16,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class SchemaWriter {
 
     private final Place place;
-    private final ValueWriter defaults;
+    private final ValueEncoders defaults;
 
     SchemaWriter(Place record, DecimalFormat decimalFormat, NullDefaults nullDefaults) {
         this.place = new Place(record.part() + "'s schema");
-        this.defaults = new ValueWriter(place, decimalFormat, nullDefaults);
+        this.defaults = new ValueEncoders(place, decimalFormat, nullDefaults);
     }
 
     String text(@Nullable Schema schema) {
@@ -100,7 +102,11 @@ final class SchemaWriter {
         }
         if (schema.defaultValue() != null) {
             json.writeFieldName("default");
-            defaults.write(json, Plan.of(schema), schema.defaultValue());
+            try {
+                defaults.of(schema, new IdentityHashMap<>()).write(schema.defaultValue(), json);
+            } catch (ValueException e) {
+                throw place.unwritable(e, json);
+            }
         }
     }
 }

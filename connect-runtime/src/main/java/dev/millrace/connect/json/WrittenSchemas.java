@@ -2,6 +2,8 @@ package dev.millrace.connect.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.json.Envelopes;
+import dev.millrace.rows.json.JsonEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -15,26 +17,28 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** Caches each schema's plan, and the bytes that its records start with. Thread-safe. */
+/** Caches each schema's encoder, and the bytes that its records start with. Thread-safe. */
 final class WrittenSchemas {
 
     /** A schema, prepared for writing. */
     static final class Prepared {
 
-        final @Nullable Plan plan;
+        final JsonEncoder encoder;
 
-        /** All bytes before the payload. */
-        final byte[] prefix;
+        /** All bytes before the payload; null without an envelope. */
+        final byte @Nullable [] prefix;
 
         /** The schema as JSON; empty if records carry none. */
         final byte[] text;
 
+        private final @Nullable SchemaMatch match;
         private final List<Snapshot> builders = new ArrayList<>();
 
-        private Prepared(@Nullable Schema schema, String text, boolean enveloped) {
-            var parts = new IdentityHashMap<Schema, Plan>();
-            this.plan = Plan.of(schema, parts);
-            this.prefix = (enveloped ? "{\"schema\":" + text + ",\"payload\":" : "").getBytes(UTF_8);
+        private Prepared(@Nullable Schema schema, ValueEncoders encoders, String text, boolean enveloped) {
+            var parts = new IdentityHashMap<Schema, JsonEncoder>();
+            this.encoder = encoders.of(schema, parts);
+            this.match = schema == null ? null : new SchemaMatch(schema);
+            this.prefix = enveloped ? Envelopes.prefix(text) : null;
             this.text = text.getBytes(UTF_8);
             for (Schema part : parts.keySet()) {
                 if (part instanceof SchemaBuilder builder) {
@@ -74,6 +78,7 @@ final class WrittenSchemas {
         }
     }
 
+    private final ValueEncoders encoders;
     private final @Nullable SchemaWriter writer;
     private final boolean enveloped;
     private final Cache<Schema, Prepared> cache;
@@ -81,7 +86,8 @@ final class WrittenSchemas {
     private volatile Prepared last;
 
     /** @param writer null for records without a schema */
-    WrittenSchemas(@Nullable SchemaWriter writer, boolean enveloped, int schemasMax) {
+    WrittenSchemas(ValueEncoders encoders, @Nullable SchemaWriter writer, boolean enveloped, int schemasMax) {
+        this.encoders = encoders;
         this.writer = writer;
         this.enveloped = enveloped;
         this.cache = new SynchronizedCache<>(new LRUCache<>(schemasMax));
@@ -94,7 +100,7 @@ final class WrittenSchemas {
             return schemaless;
         }
         Prepared before = last;
-        Prepared prepared = before.plan != null && before.plan.isFor(schema) ? before : cache.get(schema);
+        Prepared prepared = before.match != null && before.match.isFor(schema) ? before : cache.get(schema);
         if (prepared == null || !prepared.isCurrent()) {
             prepared = prepare(schema);
             cache.put(schema, prepared);
@@ -106,6 +112,6 @@ final class WrittenSchemas {
     }
 
     private Prepared prepare(@Nullable Schema schema) {
-        return new Prepared(schema, writer == null ? "" : writer.text(schema), enveloped);
+        return new Prepared(schema, encoders, writer == null ? "" : writer.text(schema), enveloped);
     }
 }

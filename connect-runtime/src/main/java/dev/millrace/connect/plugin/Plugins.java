@@ -1,5 +1,6 @@
 package dev.millrace.connect.plugin;
 
+import dev.millrace.rows.NearestName;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.connect.json.SchemaHeader;
+import dev.millrace.rows.json.SchemaHeader;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -4,7 +4,7 @@ import static dev.millrace.connect.worker.definition.ConnectorDefinition.ADMIN_O
 import static dev.millrace.connect.worker.definition.ConnectorDefinition.CONSUMER_OVERRIDE;
 import static dev.millrace.connect.worker.definition.ConnectorDefinition.PRODUCER_OVERRIDE;
 
-import dev.millrace.connect.json.SchemaHeader;
+import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.ClientFactory;
@@ -244,8 +244,8 @@ public final class Clients {
     private Map<String, Object> compression(Owner owner) {
         String converter =
                 Objects.requireNonNullElse(owner.config().get(WorkerConfig.VALUE_CONVERTER), config.valueConverter());
-        boolean repeatsSchema =
-                Boolean.parseBoolean(owner.config().get(WorkerConfig.VALUE_CONVERTER + "." + SchemaHeader.SETTING));
+        boolean repeatsSchema = Boolean.parseBoolean(
+                owner.config().get(WorkerConfig.VALUE_CONVERTER + "." + ExactJsonConverter.SCHEMA_HEADER));
         return repeatsSchema || converter.trim().equals(DefaultRegistry.AVRO_CONVERTER)
                 ? Map.of(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4")
                 : Map.of();

@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.connect.worker.definition.UnknownSettings;
+import dev.millrace.rows.NearestName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -171,8 +171,8 @@ class ExactJsonConverterTest {
                 'int8'                                                 | 128                  | outside the range of int8
                 'int16'                                                | -32769               | outside the range of int16
                 'int32'                                                | 2147483648           | outside the range of int32
-                'int64'                                                | 9223372036854775808  | no whole number
-                'int64'                                                | 1.5                  | no whole number
+                'int64'                                                | 9223372036854775808  | beyond the range of int64
+                'int64'                                                | 1.5                  | has a fraction
                 'int64'                                                | 1e999999999          | exponent
                 'int32'                                                | '12'                 | is a string
                 'int32'                                                | true                 | is a boolean
@@ -184,18 +184,18 @@ class ExactJsonConverterTest {
                 'bytes'                                                | 12                   | is a number
                 'bytes'                                                | 'a secret!'          | not Base64
                 'double'                                               | '1.5'                | is a string
-                'double'                                               | 9007199254740993     | does not fit a double
-                'double'                                               | 1e400                | does not fit a double
-                'double'                                               | 1e-400               | does not fit a double
-                'float'                                                | 1234567.89           | does not fit a float
-                'float'                                                | 1e39                 | does not fit a float
+                'double'                                               | 9007199254740993     | more digits than a float64
+                'double'                                               | 1e400                | beyond the range of float64
+                'double'                                               | 1e-400               | beyond the range of float64
+                'float'                                                | 1234567.89           | more digits than a float32
+                'float'                                                | 1e39                 | beyond the range of float32
                 'array','items':{'type':'int8'}                        | {'a':1}              | is an object
                 'array','items':{'type':'int8'}                        | 1                    | is a number
                 'map','keys':{'type':'int8'},'values':{'type':'int8'}  | [[1,2],[1,3]]        | two values
                 'map','keys':{'type':'int8'},'values':{'type':'int8'}  | [[1]]                | [key, value]
                 'map','keys':{'type':'int8'},'values':{'type':'int8'}  | [[1,2,3]]            | [key, value]
                 'struct','fields':[{'field':'g','type':'int8'}]        | {}                   | lacks the required field g
-                'int64','name':'org.apache.kafka.connect.data.Timestamp' | 18446744073709551615 | no whole number
+                'int64','name':'org.apache.kafka.connect.data.Timestamp' | 18446744073709551615 | beyond the range of int64
                 'bytes','name':'org.apache.kafka.connect.data.Decimal' | 'AQ=='               | parameter scale
                 'int8'                                                 | 1,'f':2              | two values
                 """)
@@ -253,8 +253,10 @@ class ExactJsonConverterTest {
             Object farDay = Timestamp.toLogical(Timestamp.SCHEMA, 86_400_000L << 32);
 
             assertThatThrownBy(() -> write(plain, Date.SCHEMA, noon)).hasMessageContaining("time of day");
-            assertThatThrownBy(() -> write(plain, Date.SCHEMA, farDay)).hasMessageContaining("beyond 32 bits");
-            assertThatThrownBy(() -> write(plain, Time.SCHEMA, farDay)).hasMessageContaining("another date");
+            assertThatThrownBy(() -> write(plain, Date.SCHEMA, farDay))
+                    .hasMessageContaining("beyond the range of dates");
+            assertThatThrownBy(() -> write(plain, Time.SCHEMA, farDay))
+                    .hasMessageContaining("no time of day from 00:00 to 24:00");
             assertThatThrownBy(() -> write(plain, Decimal.schema(2), BigDecimal.ONE))
                     .hasMessageStartingWith("The value has the scale 0, but its schema has 2");
         }
@@ -275,7 +277,8 @@ class ExactJsonConverterTest {
             Schema schema = SchemaBuilder.map(Schema.OPTIONAL_STRING_SCHEMA, Schema.INT8_SCHEMA);
 
             assertThatThrownBy(() -> write(enveloped, schema, Map.of("size", 300)))
-                    .hasMessageStartingWith("Field size of the value is a java.lang.Integer, but its type is int8");
+                    .hasMessageStartingWith(
+                            "Field size of the value is a java.lang.Integer, and its schema requires a java.lang.Byte");
             assertThatThrownBy(() -> write(enveloped, schema, Collections.singletonMap(null, (byte) 1)))
                     .hasMessageStartingWith("The value has a key that is null");
         }

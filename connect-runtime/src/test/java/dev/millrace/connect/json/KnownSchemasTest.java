@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.json.SchemaCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -241,7 +242,7 @@ class KnownSchemasTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, Envelopes.BYTES_MAX / 2})
+    @ValueSource(ints = {10, SchemaCache.BYTES_MAX / 2})
     void read_schemas_are_bounded_in_number_and_bytes(int docBytes) {
         JsonConverter bounded = configured(new ExactJsonConverter(), docBytes == 10 ? 2 : 1_000);
         IntFunction<Schema> read = version -> bounded.toConnectData(

@@ -1,8 +1,8 @@
 package dev.millrace.pipeline.code;
 
 import dev.millrace.connect.plugin.ClassHeader;
-import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.NearestName;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.kafka.KafkaJob;
 import java.io.BufferedInputStream;

@@ -2,8 +2,8 @@ package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.NearestName;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;

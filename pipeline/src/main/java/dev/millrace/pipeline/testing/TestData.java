@@ -1,7 +1,7 @@
 package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connect.json.Numbers;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -121,7 +121,8 @@ final class TestData {
         }
         BigDecimal number = json.decimalValue();
         if (number.scale() != 0) {
-            return Numbers.doubleOrDecimal(number.toString());
+            Double real = Numbers.exactFloat64(number);
+            return real != null ? real : number;
         }
         return number.unscaledValue().bitLength() < Long.SIZE ? (Object) number.longValueExact() : number;
     }

@@ -1,6 +1,6 @@
 package dev.millrace.streams.config;
 
-import dev.millrace.streams.record.NearestName;
+import dev.millrace.rows.NearestName;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -92,8 +92,8 @@ public final class KnownKeys {
                         "Setting '" + key + "' is Kafka Streams' and has no effect here: " + missing + ". Remove it.");
             }
             if (!known.contains(key) && PREFIXES.stream().noneMatch(key::startsWith)) {
-                throw new ConfigException(
-                        "Unknown setting '" + key + "'. Did you mean '" + NearestName.of(key, known) + "'?");
+                throw new ConfigException("Unknown setting '" + key + "'. Did you mean '"
+                        + NearestName.among(key, known).orElseThrow() + "'?");
             }
         }
     }

@@ -1,9 +1,9 @@
 package dev.millrace.streams.process;
 
+import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.SerdeUse;
-import dev.millrace.streams.record.json.SchemaHeader;
 import dev.millrace.streams.record.stored.InferredSerde;
 import dev.millrace.streams.record.topic.RecordSerde;
 import dev.millrace.streams.state.FixedTypes;

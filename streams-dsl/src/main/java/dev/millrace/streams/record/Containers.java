@@ -14,11 +14,14 @@ import org.jspecify.annotations.Nullable;
 /** Creates the collections and maps for declared types. All are modifiable, since aggregators change them in place. */
 public final class Containers {
 
+    /** The limit of nesting, well within a thread's stack. */
+    public static final int DEPTH_MAX = 500;
+
     private Containers() {}
 
     /** Returns an empty collection of a type, or null if the type is not a known collection. */
     @SuppressWarnings("JdkObsolete") // The program has asked for a LinkedList.
-    public static @Nullable Collection<Object> collection(Class<?> type) {
+    public static @Nullable Collection<@Nullable Object> collection(Class<?> type) {
         if (type.isAssignableFrom(ArrayList.class)) {
             return new ArrayList<>();
         } else if (type.isAssignableFrom(LinkedHashSet.class)) {
@@ -32,7 +35,7 @@ public final class Containers {
     }
 
     /** Returns an empty map of a type, or null if the type is not a known map. */
-    public static @Nullable Map<Object, Object> map(Class<?> type) {
+    public static @Nullable Map<@Nullable Object, @Nullable Object> map(Class<?> type) {
         if (type.isAssignableFrom(LinkedHashMap.class)) {
             return new LinkedHashMap<>();
         }

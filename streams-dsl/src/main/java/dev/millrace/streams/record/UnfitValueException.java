@@ -1,5 +1,6 @@
 package dev.millrace.streams.record;
 
+import dev.millrace.rows.ValueException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,14 @@ public final class UnfitValueException extends SerializationException {
 
     public UnfitValueException(String problem, @Nullable Throwable cause) {
         this(problem, cause, false);
+    }
+
+    /** Takes the failure of a codec or a conversion, whose fields have the names of components. */
+    public UnfitValueException(ValueException cause) {
+        this(
+                (cause.innermostField() == null ? "" : cause.innermostField() + ": ") + "the value " + cause.reason(),
+                null,
+                cause.innermostField() != null);
     }
 
     private UnfitValueException(String problem, @Nullable Throwable cause, boolean placed) {

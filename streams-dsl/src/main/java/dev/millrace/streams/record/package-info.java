@@ -1,4 +1,4 @@
-/** Owns the parts that all forms of Java records share: their components, types and binary primitives. */
+/** Owns the parts that all forms of Java records share: their components and types. */
 @Deterministic
 package dev.millrace.streams.record;
 

@@ -1,5 +1,6 @@
 package dev.millrace.broker.config;
 
+import dev.millrace.rows.NearestName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.millrace.broker.config;
 
+import dev.millrace.rows.NearestName;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker.definition;
 
-import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.rows.NearestName;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;

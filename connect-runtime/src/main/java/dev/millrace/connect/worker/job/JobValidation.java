@@ -1,12 +1,12 @@
 package dev.millrace.connect.worker.job;
 
 import dev.millrace.connect.job.AbstractJobConnector;
-import dev.millrace.connect.plugin.NearestName;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.code.CodeException;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.OwnSettings;
 import dev.millrace.connect.worker.definition.SettingAnswers;
+import dev.millrace.rows.NearestName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

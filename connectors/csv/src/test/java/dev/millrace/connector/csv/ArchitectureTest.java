@@ -54,7 +54,8 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.csv..",
-                    "dev.millrace.connector.values",
+                    "dev.millrace.connector.support",
+                    "dev.millrace.rows..",
                     "dev.millrace.connector.storage..",
                     "java..",
                     "org.apache.kafka.connect..",

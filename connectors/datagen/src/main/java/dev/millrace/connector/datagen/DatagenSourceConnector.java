@@ -3,7 +3,7 @@ package dev.millrace.connector.datagen;
 import dev.millrace.connector.datagen.source.DatagenSettings;
 import dev.millrace.connector.datagen.source.DatagenSourceConfig;
 import dev.millrace.connector.datagen.source.Shard;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -18,7 +18,8 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.datagen..",
-                    "dev.millrace.connector.values",
+                    "dev.millrace.connector.support",
+                    "dev.millrace.rows..",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.common.config..",

@@ -3,9 +3,10 @@ package dev.millrace.connector.elasticsearch;
 import static dev.millrace.connector.elasticsearch.Worker.awaitCommitted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,8 @@ class ConfluentIndexesTest {
             .field("day", Date.SCHEMA)
             .field("time", Time.SCHEMA)
             .field("at", Timestamp.SCHEMA)
-            .field("micros", LogicalType.MICRO_TIMESTAMP.builder().build())
-            .field("json", LogicalType.JSON.builder().build())
+            .field("micros", ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).build())
+            .field("json", ConnectTypes.builder(LogicalType.JSON).build())
             .build();
 
     private static final String DOCUMENT =

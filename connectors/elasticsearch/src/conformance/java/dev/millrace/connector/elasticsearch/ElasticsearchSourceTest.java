@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.millrace.connector.elasticsearch.FaultyProxy.Fault;
-import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.util.ArrayList;

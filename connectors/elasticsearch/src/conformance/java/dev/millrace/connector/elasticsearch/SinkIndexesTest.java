@@ -9,9 +9,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -35,8 +36,10 @@ class SinkIndexesTest {
     private static final Schema ORDER = SchemaBuilder.struct()
             .field("price", Decimal.builder(2).optional().build())
             .field("note", Schema.OPTIONAL_STRING_SCHEMA)
-            .field("at", LogicalType.MICRO_TIMESTAMP.builder().optional().build())
-            .field("extra", LogicalType.JSON.builder().optional().build())
+            .field(
+                    "at",
+                    ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).optional().build())
+            .field("extra", ConnectTypes.builder(LogicalType.JSON).optional().build())
             .build();
 
     private final TestIndex index = new TestIndex(TestIndex.newName("orders"));

@@ -3,7 +3,7 @@ package dev.millrace.connector.elasticsearch;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Settings;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
-import dev.millrace.connector.values.Translation;
+import dev.millrace.connector.support.Translation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

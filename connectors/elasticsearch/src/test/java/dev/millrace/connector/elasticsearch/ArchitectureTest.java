@@ -51,7 +51,8 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.elasticsearch..",
-                    "dev.millrace.connector.values",
+                    "dev.millrace.connector.support",
+                    "dev.millrace.rows..",
                     "java..",
                     "javax.net.ssl",
                     "org.apache.kafka.connect..",

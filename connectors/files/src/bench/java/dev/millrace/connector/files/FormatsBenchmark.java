@@ -6,7 +6,7 @@ import blue.strategic.parquet.ParquetWriter;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.JsonReader;
+import dev.millrace.rows.value.JsonReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.millrace.connector.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.TypeNames;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TypeNames;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.TypeNames;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TypeNames;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;

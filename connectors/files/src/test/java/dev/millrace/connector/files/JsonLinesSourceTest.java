@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.storage.Compression;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -157,8 +158,8 @@ class JsonLinesSourceTest {
     void chooses_a_type_that_keeps_all_digits(String first, String second, ValueType type) throws Exception {
         append("{'n':" + first + "}\n{'n':" + second + "}");
         assertThat(records())
-                .extracting(
-                        record -> ValueType.of(record.valueSchema().field("n").schema()))
+                .extracting(record ->
+                        ConnectTypes.valueType(record.valueSchema().field("n").schema()))
                 .containsOnly(type);
         assertThat(read()).containsExactly("{'n':" + first + "}", "{'n':" + second + "}");
     }
@@ -180,7 +181,8 @@ class JsonLinesSourceTest {
                 IntStream.range(0, 300).mapToObj(i -> "'f" + i + "':" + i).collect(Collectors.joining(","));
         String line = "{" + fields + ",'map':{" + fields + "}}";
         append(line + "\n" + line);
-        assertThat(ValueType.of(records().get(0).valueSchema().field("map").schema()))
+        assertThat(ConnectTypes.valueType(
+                        records().get(0).valueSchema().field("map").schema()))
                 .isEqualTo(ValueType.JSON);
         assertThat(read()).containsExactly(line, line);
     }

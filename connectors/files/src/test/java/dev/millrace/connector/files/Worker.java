@@ -1,8 +1,8 @@
 package dev.millrace.connector.files;
 
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

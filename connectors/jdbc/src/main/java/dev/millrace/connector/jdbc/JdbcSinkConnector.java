@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.Settings;
 import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.connector.jdbc.sink.TargetCheck;
-import dev.millrace.connector.values.Translation;
+import dev.millrace.connector.support.Translation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

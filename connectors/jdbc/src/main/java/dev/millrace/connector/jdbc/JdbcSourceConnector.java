@@ -5,7 +5,7 @@ import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
-import dev.millrace.connector.values.Translation;
+import dev.millrace.connector.support.Translation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

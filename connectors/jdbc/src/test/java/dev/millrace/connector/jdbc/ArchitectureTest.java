@@ -79,7 +79,8 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.millrace.connector.jdbc..",
-                    "dev.millrace.connector.values",
+                    "dev.millrace.connector.support",
+                    "dev.millrace.rows..",
                     "java..",
                     "org.apache.kafka.connect..",
                     "org.apache.kafka.clients.consumer",

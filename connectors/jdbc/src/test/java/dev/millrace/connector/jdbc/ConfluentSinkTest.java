@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.confluent.ConfluentJdbcSinkConnector;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
@@ -143,10 +144,10 @@ class ConfluentSinkTest {
         write(record(
                 0,
                 "due",
-                LogicalType.DATE.builder().build(),
+                ConnectTypes.builder(LogicalType.DATE).build(),
                 19_783,
                 "placed",
-                LogicalType.MICRO_TIMESTAMP.builder().build(),
+                ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).build(),
                 1_709_287_200_000_001L));
         assertThat(sink.texts("SELECT * FROM orders")).containsExactly("19783 1709287200000001");
     }

@@ -13,11 +13,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.KeyColumn;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.JsonReader;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ abstract class ExactValuesSuite {
                     case "float32" -> FLOAT32_SCHEMA;
                     case "float64" -> FLOAT64_SCHEMA;
                     case "bytes" -> Schema.BYTES_SCHEMA;
-                    default -> LogicalType.valueOf(kind).builder().build();
+                    default -> ConnectTypes.builder(LogicalType.valueOf(kind)).build();
                 };
         Object value = schema.type() == Schema.Type.INT64 && text.matches("-?\\d+")
                 ? Long.valueOf(text)
@@ -190,7 +191,7 @@ abstract class ExactValuesSuite {
 
     @Test
     void a_local_timestamp_of_debezium_stays_as_it_is_in_any_zone() {
-        Schema local = LogicalType.MICRO_TIMESTAMP.builder().version(1).build();
+        Schema local = ConnectTypes.builder(LogicalType.LOCAL_MICRO_TIMESTAMP).build();
 
         sink.start(worker, "db.timezone", "Europe/Berlin").put(List.of(record(0, "v", local, 1_709_287_200_123_456L)));
 

@@ -2,7 +2,8 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
 import org.apache.kafka.connect.data.Schema;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class PostgresAutoModeTest extends AutoModeSuite {
                 .valueSchema();
 
         assertThat(schema.fields())
-                .extracting(field -> ValueType.of(field.schema()))
+                .extracting(field -> ConnectTypes.valueType(field.schema()))
                 .containsExactly(ValueType.LOCAL_TIMESTAMP, ValueType.DATE);
     }
 

@@ -5,7 +5,7 @@ import static dev.millrace.connector.jdbc.TestSource.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.rows.connect.KeyColumn;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

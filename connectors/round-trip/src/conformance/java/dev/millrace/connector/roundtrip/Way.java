@@ -12,7 +12,8 @@ import dev.millrace.connector.files.JsonLinesSinkConnector;
 import dev.millrace.connector.files.JsonLinesSourceConnector;
 import dev.millrace.connector.files.ParquetSinkConnector;
 import dev.millrace.connector.files.ParquetSourceConnector;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,7 +105,9 @@ sealed interface Way {
             trip.write(new JsonLinesSinkConnector(), Map.of("output.path", files), records, Format.WITH_SCHEMAS);
             Map<String, String> source =
                     new HashMap<>(Map.of("name", trip.name(), "topic", trip.name(), "input.path", files));
-            if (ValueType.of(records.get(0).valueSchema().field(COLUMN).schema()) == ValueType.JSON) {
+            if (ConnectTypes.valueType(
+                            records.get(0).valueSchema().field(COLUMN).schema())
+                    == ValueType.JSON) {
                 source.put("field." + COLUMN + ".type", "json");
             }
             return trip.travelling() == 0

@@ -5,7 +5,7 @@ import dev.millrace.connector.social.source.SocialSourceConfig;
 import dev.millrace.connector.social.source.SystemTime;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Json;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.Config;

@@ -9,7 +9,7 @@ import dev.millrace.connector.social.source.feed.Backoff;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import dev.millrace.connector.storage.store.local.LocalOutput;
 import dev.millrace.connector.storage.store.s3.S3Connection;
 import dev.millrace.connector.storage.store.s3.S3Location;
 import dev.millrace.connector.storage.store.s3.S3Settings;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;

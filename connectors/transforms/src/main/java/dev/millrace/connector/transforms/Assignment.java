@@ -1,7 +1,7 @@
 package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.NullValue;
-import dev.millrace.connector.values.Fields;
+import dev.millrace.rows.connect.Fields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

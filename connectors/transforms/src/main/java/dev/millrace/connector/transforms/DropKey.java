@@ -1,6 +1,6 @@
 package dev.millrace.connector.transforms;
 
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.connect.ValueText;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;

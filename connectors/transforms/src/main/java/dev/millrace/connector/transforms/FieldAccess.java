@@ -1,6 +1,6 @@
 package dev.millrace.connector.transforms;
 
-import dev.millrace.connector.values.Fields;
+import dev.millrace.rows.connect.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

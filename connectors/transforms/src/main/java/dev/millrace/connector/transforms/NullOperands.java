@@ -1,6 +1,6 @@
 package dev.millrace.connector.transforms;
 
-import dev.millrace.connector.values.Fields;
+import dev.millrace.rows.connect.Fields;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;

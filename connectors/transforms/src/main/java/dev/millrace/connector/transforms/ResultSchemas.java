@@ -2,9 +2,10 @@ package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.TypeNames;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ResultSchemas {
 
     /** Returns whether values of a schema, or the items of its lists, are dates, times or durations. */
     static boolean isTime(Schema schema) {
-        return switch (ValueType.of(schema)) {
+        return switch (ConnectTypes.valueType(schema)) {
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> true;
             case ARRAY -> isTime(schema.valueSchema());
             default -> false;
@@ -133,11 +134,11 @@ final class ResultSchemas {
 
     /** Returns the type that values of a schema have in an expression. Debezium's times are numbers or text. */
     static String kind(Schema schema) {
-        LogicalType logical = LogicalType.of(schema);
+        LogicalType logical = ConnectTypes.logicalType(schema);
         if (logical != null && CONNECT_TIMES.contains(logical)) {
             return "timestamp";
         }
-        if (ValueType.of(schema) == ValueType.DECIMAL) {
+        if (ConnectTypes.valueType(schema) == ValueType.DECIMAL) {
             return "decimal";
         }
         return switch (schema.type()) {
@@ -149,7 +150,7 @@ final class ResultSchemas {
 
     /** Returns the scale of a decimal type; null if each value has its own. */
     static @Nullable Integer scale(Schema decimal) {
-        return LogicalType.of(decimal) == LogicalType.CONNECT_DECIMAL
+        return ConnectTypes.logicalType(decimal) == LogicalType.CONNECT_DECIMAL
                 ? Integer.valueOf(decimal.parameters().get(Decimal.SCALE_FIELD))
                 : null;
     }

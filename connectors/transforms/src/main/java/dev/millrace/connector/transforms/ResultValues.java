@@ -2,11 +2,12 @@ package dev.millrace.connector.transforms;
 
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -109,7 +110,7 @@ final class ResultValues {
 
     /** Returns the part of a timestamp that a schema takes. */
     private Object time(Instant instant, Schema schema) {
-        LogicalType type = LogicalType.of(schema);
+        LogicalType type = ConnectTypes.logicalType(schema);
         LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
         if (type == LogicalType.CONNECT_DATE) {
             if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
@@ -131,7 +132,7 @@ final class ResultValues {
             warnOnce("loses its date: declare timestamp, or drop it with timeOfDay(x)");
             return time.toLocalTime();
         }
-        return ValueType.of(schema) == ValueType.TIME && !hasDate ? time.toLocalTime() : time;
+        return ConnectTypes.valueType(schema) == ValueType.TIME && !hasDate ? time.toLocalTime() : time;
     }
 
     private @Nullable Object number(Number number, Schema schema) throws ValueException {

@@ -1,7 +1,7 @@
 package dev.millrace.connector.transforms;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

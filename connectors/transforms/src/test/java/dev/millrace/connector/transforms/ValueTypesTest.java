@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.LogicalType;
 import java.util.Map;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Schema;
@@ -24,17 +25,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ValueTypesTest {
 
     private static final Schema MICROS =
-            LogicalType.MICRO_TIMESTAMP.builder().version(1).build();
+            ConnectTypes.builder(LogicalType.LOCAL_MICRO_TIMESTAMP).build();
     private static final Schema PERSON = SchemaBuilder.struct()
-            .field("born", LogicalType.DATE.builder().build())
+            .field("born", ConnectTypes.builder(LogicalType.DATE).build())
             .field("at", MICROS)
-            .field("seen", LogicalType.ZONED_TIMESTAMP.builder().build())
-            .field("opens", LogicalType.MICRO_TIME.builder().build())
-            .field("wait", LogicalType.MICRO_DURATION.builder().build())
-            .field("amount", LogicalType.VARIABLE_SCALE_DECIMAL.builder().build())
+            .field("seen", ConnectTypes.builder(LogicalType.ZONED_TIMESTAMP).build())
+            .field("opens", ConnectTypes.builder(LogicalType.MICRO_TIME).build())
+            .field("wait", ConnectTypes.builder(LogicalType.MICRO_DURATION).build())
+            .field(
+                    "amount",
+                    ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build())
             .field("visits", SchemaBuilder.array(MICROS).build())
             .field("ratio", Schema.FLOAT32_SCHEMA)
-            .field("closes", LogicalType.MICRO_TIME.builder().build())
+            .field("closes", ConnectTypes.builder(LogicalType.MICRO_TIME).build())
             .build();
 
     private static Struct person() throws ValueException {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.millrace.connect.json.ExactJsonConverter;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.converter.AvroConverter;
 import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
@@ -70,26 +71,30 @@ class RecordConvertersTest {
                 arguments(SchemaBuilder.string(), "Größe 😀 \0\""),
                 arguments(SchemaBuilder.bytes(), new byte[] {0, -1}),
                 arguments(Decimal.builder(18), new BigDecimal("-99999999999999999999.999999999999999990")),
-                arguments(LogicalType.VARIABLE_SCALE_DECIMAL.builder(), new BigDecimal("12.50")),
-                arguments(LogicalType.CONNECT_DATE.builder(), LocalDate.of(-4712, 1, 1)),
-                arguments(LogicalType.DATE.builder(), LocalDate.of(9999, 12, 31)),
-                arguments(LogicalType.ISO_DATE.builder(), LocalDate.of(2024, 2, 29)),
-                arguments(LogicalType.CONNECT_TIME.builder(), LocalTime.parse("23:59:59.999")),
-                arguments(LogicalType.MICRO_TIME.builder(), LocalTime.parse("23:59:59.999999")),
-                arguments(LogicalType.NANO_TIME.builder(), LocalTime.MAX),
-                arguments(LogicalType.ISO_TIME.builder(), LocalTime.NOON),
-                arguments(LogicalType.ZONED_TIME.builder(), OffsetTime.parse("10:00+05:45")),
-                arguments(LogicalType.CONNECT_TIMESTAMP.builder(), Instant.ofEpochMilli(-1)),
-                arguments(LogicalType.MICRO_TIMESTAMP.builder(), Instant.parse("+200000-01-01T00:00:00.000001Z")),
-                arguments(LogicalType.NANO_TIMESTAMP.builder(), Instant.EPOCH.minusNanos(1)),
-                arguments(LogicalType.ZONED_TIMESTAMP.builder(), Instant.parse("0001-01-01T00:00:00.123456789Z")),
+                arguments(ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL), new BigDecimal("12.50")),
+                arguments(ConnectTypes.builder(LogicalType.CONNECT_DATE), LocalDate.of(-4712, 1, 1)),
+                arguments(ConnectTypes.builder(LogicalType.DATE), LocalDate.of(9999, 12, 31)),
+                arguments(ConnectTypes.builder(LogicalType.ISO_DATE), LocalDate.of(2024, 2, 29)),
+                arguments(ConnectTypes.builder(LogicalType.CONNECT_TIME), LocalTime.parse("23:59:59.999")),
+                arguments(ConnectTypes.builder(LogicalType.MICRO_TIME), LocalTime.parse("23:59:59.999999")),
+                arguments(ConnectTypes.builder(LogicalType.NANO_TIME), LocalTime.MAX),
+                arguments(ConnectTypes.builder(LogicalType.ISO_TIME), LocalTime.NOON),
+                arguments(ConnectTypes.builder(LogicalType.ZONED_TIME), OffsetTime.parse("10:00+05:45")),
+                arguments(ConnectTypes.builder(LogicalType.CONNECT_TIMESTAMP), Instant.ofEpochMilli(-1)),
                 arguments(
-                        LogicalType.MICRO_TIMESTAMP.builder().version(1),
+                        ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP),
+                        Instant.parse("+200000-01-01T00:00:00.000001Z")),
+                arguments(ConnectTypes.builder(LogicalType.NANO_TIMESTAMP), Instant.EPOCH.minusNanos(1)),
+                arguments(
+                        ConnectTypes.builder(LogicalType.ZONED_TIMESTAMP),
+                        Instant.parse("0001-01-01T00:00:00.123456789Z")),
+                arguments(
+                        ConnectTypes.builder(LogicalType.LOCAL_MICRO_TIMESTAMP),
                         LocalDateTime.parse("2024-03-31T02:30:00.000001")),
-                arguments(LogicalType.ISO_TIMESTAMP.builder(), LocalDateTime.parse("2024-03-31T02:30")),
-                arguments(LogicalType.MICRO_DURATION.builder(), Duration.parse("-PT838H59M59.000001S")),
-                arguments(LogicalType.UUID.builder(), new UUID(-1, 1)),
-                arguments(LogicalType.JSON.builder(), "{\"a\": 1.0}"));
+                arguments(ConnectTypes.builder(LogicalType.ISO_TIMESTAMP), LocalDateTime.parse("2024-03-31T02:30")),
+                arguments(ConnectTypes.builder(LogicalType.MICRO_DURATION), Duration.parse("-PT838H59M59.000001S")),
+                arguments(ConnectTypes.builder(LogicalType.UUID), new UUID(-1, 1)),
+                arguments(ConnectTypes.builder(LogicalType.JSON), "{\"a\": 1.0}"));
     }
 
     @ParameterizedTest
@@ -106,16 +111,16 @@ class RecordConvertersTest {
     @ParameterizedTest
     @EnumSource
     void a_job_reads_a_date_as_its_midnight_and_refuses_a_time_as_a_date(Format format) throws ValueException {
-        Schema date = LogicalType.CONNECT_DATE.builder().build();
+        Schema date = ConnectTypes.builder(LogicalType.CONNECT_DATE).build();
         Schema row = SchemaBuilder.struct().field("at", date).build();
         Struct leapDay = new Struct(row).put("at", ConnectValues.toConnect(date, LocalDate.of(2024, 2, 29)));
         assertThat(throughJob(format, row, leapDay, Moment.class))
                 .isEqualTo(new Moment(Instant.parse("2024-02-29T00:00:00Z")));
 
-        Schema time = LogicalType.CONNECT_TIME.builder().build();
+        Schema time = ConnectTypes.builder(LogicalType.CONNECT_TIME).build();
         Object early = ConnectValues.toConnect(time, LocalTime.of(0, 1));
         assertThatThrownBy(() -> throughJob(format, time, early, LocalDate.class))
-                .hasMessageContaining("LocalTime can't be read as");
+                .hasMessageContaining("is a time of day without a date, so it can't be read as LocalDate");
     }
 
     @ParameterizedTest
@@ -137,9 +142,15 @@ class RecordConvertersTest {
         Schema price = Decimal.builder(2).optional().build();
         Schema schema = SchemaBuilder.struct()
                 .field("ID", Schema.OPTIONAL_INT32_SCHEMA)
-                .field("un read", LogicalType.MICRO_TIME.builder().optional().build())
+                .field(
+                        "un read",
+                        ConnectTypes.builder(LogicalType.MICRO_TIME).optional().build())
                 .field("price", price)
-                .field("at", LogicalType.CONNECT_TIMESTAMP.builder().optional().build())
+                .field(
+                        "at",
+                        ConnectTypes.builder(LogicalType.CONNECT_TIMESTAMP)
+                                .optional()
+                                .build())
                 .field("prices", SchemaBuilder.array(price).optional().build())
                 .field(
                         "names",

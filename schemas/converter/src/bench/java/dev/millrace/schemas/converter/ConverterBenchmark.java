@@ -4,7 +4,8 @@ import static dev.millrace.schemas.client.WireFormat.PREFIX_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.client.MemoryRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,7 +50,7 @@ class ConverterBenchmark {
             .field("status", Schema.OPTIONAL_STRING_SCHEMA)
             .field(
                     "ordered_at",
-                    LogicalType.MICRO_TIMESTAMP.builder().optional().build())
+                    ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).optional().build())
             .field("note", Schema.OPTIONAL_STRING_SCHEMA)
             .build();
 

@@ -1,6 +1,6 @@
 package dev.millrace.schemas.converter;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;

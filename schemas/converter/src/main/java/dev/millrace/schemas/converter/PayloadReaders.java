@@ -1,13 +1,13 @@
 package dev.millrace.schemas.converter;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.TopicSchemas;
 import dev.millrace.schemas.client.WireReader.PayloadReader;
-import dev.millrace.schemas.converter.binary.Output;
 import dev.millrace.schemas.converter.read.RecordReader;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.ValueWriter;
 import dev.millrace.schemas.converter.write.RecordWriter;
 import org.apache.avro.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -46,11 +46,11 @@ final class PayloadReaders {
     /** Writes each value again with the wanted schema. Avro's own resolution would ignore a changed scale or unit. */
     private PayloadReader<SchemaAndValue> resolving(String topic, RecordReader own, Schema wanted)
             throws ValueException {
-        ValueWriter writer = RecordWriter.projecting(own.schema(), wanted, options);
+        AvroEncoder writer = RecordWriter.projecting(own.schema(), wanted, options);
         RecordReader reader = RecordReader.of(wanted, options);
         return (record, offset) -> {
             try {
-                Output out = new Output();
+                BinaryOutput out = new BinaryOutput();
                 writer.write(own.read(record, offset).value(), out);
                 return reader.read(out.finish(), 0);
             } catch (ValueException e) {

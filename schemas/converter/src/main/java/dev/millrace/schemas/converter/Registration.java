@@ -1,6 +1,6 @@
 package dev.millrace.schemas.converter;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import dev.millrace.schemas.client.RegistryRefusedException;
 import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas;

@@ -1,13 +1,13 @@
 package dev.millrace.schemas.converter;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.schemas.client.TopicCache;
 import dev.millrace.schemas.client.TopicSchemas.Writing;
 import dev.millrace.schemas.client.WireFormat;
-import dev.millrace.schemas.converter.binary.Output;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.ValueWriter;
 import dev.millrace.schemas.converter.write.AvroSchemas;
 import dev.millrace.schemas.converter.write.RecordWriter;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class TopicWriters {
     private final boolean registers;
     private final TopicCache<Optional<Schema>, Plan> plans =
             new TopicCache<>((topic, schema) -> new Plan(topic, schema.orElse(null), false));
-    private final Output out = new Output();
+    private final BinaryOutput out = new BinaryOutput();
 
     // Most records have the topic and the schema object of the one before. Equal schemas are slow to compare.
     private @Nullable Plan lastPlan;
@@ -60,7 +60,7 @@ final class TopicWriters {
         return plan;
     }
 
-    private byte[] encode(ValueWriter writer, Object value) throws ValueException {
+    private byte[] encode(AvroEncoder writer, Object value) throws ValueException {
         out.begin(WireFormat.PREFIX_BYTES);
         writer.write(value, out);
         return out.finish();
@@ -72,8 +72,8 @@ final class TopicWriters {
         private final @Nullable Schema schema;
         private final boolean wide;
         private org.apache.avro.@Nullable Schema own;
-        private @Nullable ValueWriter ownWriter;
-        private @Nullable ValueWriter writer;
+        private @Nullable AvroEncoder ownWriter;
+        private @Nullable AvroEncoder writer;
         private int id;
         private @Nullable Plan wider;
 
@@ -96,7 +96,7 @@ final class TopicWriters {
             return wider;
         }
 
-        private ValueWriter prepare(Object value) throws ValueException {
+        private AvroEncoder prepare(Object value) throws ValueException {
             if (own == null || ownWriter == null) {
                 own = AvroSchemas.of(schema, options, wide);
                 ownWriter = RecordWriter.of(schema, own, options);

@@ -11,8 +11,9 @@ import static org.apache.kafka.connect.data.SchemaBuilder.struct;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.converter.read.RecordReader;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import dev.millrace.schemas.converter.write.AvroSchemas;
@@ -77,7 +78,7 @@ class AvroSchemasTest {
                         "{'type':'long','connect.version':1,'connect.name':'org.apache.kafka.connect.data.Timestamp',"
                                 + "'logicalType':'timestamp-millis'}"),
                 arguments(
-                        LogicalType.DATE.builder().version(1),
+                        ConnectTypes.builder(LogicalType.DATE).version(1),
                         "{'type':'int','connect.version':1,'connect.name':'io.debezium.time.Date'}"),
                 arguments(array(OPTIONAL_STRING_SCHEMA), "{'type':'array','items':['null','string']}"),
                 arguments(map(STRING_SCHEMA, INT32_SCHEMA), "{'type':'map','values':'int'}"),
@@ -138,10 +139,10 @@ class AvroSchemasTest {
                         "{'type':'bytes','scale':5,'precision':5,'connect.version':1,'connect.parameters':{'scale':'5',"
                                 + "'connect.decimal.precision':'3'}," + DECIMAL),
                 arguments(
-                        LogicalType.MICRO_TIMESTAMP.builder(),
+                        ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP),
                         "{'type':'long','connect.name':'io.debezium.time.MicroTimestamp','logicalType':'timestamp-micros'}"),
                 arguments(
-                        LogicalType.NANO_TIMESTAMP.builder().version(1),
+                        ConnectTypes.builder(LogicalType.LOCAL_NANO_TIMESTAMP),
                         "{'type':'long','connect.version':1,'connect.name':'io.debezium.time.NanoTimestamp',"
                                 + "'logicalType':'local-timestamp-nanos'}"),
                 arguments(

@@ -9,9 +9,10 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -35,7 +36,8 @@ class EvolutionTest {
 
     @Test
     void an_odd_value_fits_beside_another_field_of_the_same_named_type() throws ValueException {
-        Schema decimal = LogicalType.VARIABLE_SCALE_DECIMAL.builder().build();
+        Schema decimal =
+                ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
         Object price = ConnectValues.toConnect(decimal, "1.50");
         topic.assertSurvives(row("net", decimal, price, "gross", decimal, price));
 

@@ -4,8 +4,8 @@ import static dev.millrace.schemas.converter.TestTopic.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ValueText;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import org.apache.kafka.connect.data.SchemaAndValue;

@@ -1,6 +1,7 @@
 package dev.millrace.schemas.converter;
 
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -68,7 +69,7 @@ final class RandomData {
         SchemaBuilder schema;
         switch (random.nextInt(depth > 0 ? 9 : 5)) {
             case 0, 1 -> schema = SchemaBuilder.type(Schema.Type.values()[random.nextInt(9)]);
-            case 2, 3 -> schema = any(List.of(LogicalType.values())).builder();
+            case 2, 3 -> schema = ConnectTypes.builder(any(List.of(LogicalType.values())));
             case 4 -> {
                 schema = Decimal.builder(any(List.of(-3, 0, 2, 18, 70, 127)));
                 if (random.nextBoolean()) {
@@ -98,7 +99,7 @@ final class RandomData {
         if (schema.isOptional() && random.nextInt(4) == 0) {
             return null;
         }
-        LogicalType logical = LogicalType.of(schema);
+        LogicalType logical = ConnectTypes.logicalType(schema);
         if (logical == LogicalType.CONNECT_DECIMAL) {
             BigInteger digits = new BigInteger(any(List.of(0, 7, 8, 30, 59, 63, 64, 300)), random);
             return new BigDecimal(

@@ -2,7 +2,8 @@ package dev.millrace.schemas.converter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -122,7 +123,7 @@ class RoundTripPropertyTest {
                     .toList();
         }
         if (value instanceof Date time) {
-            return time.getTime() / (LogicalType.of(schema) == LogicalType.CONNECT_DATE ? 86_400_000 : 1);
+            return time.getTime() / (ConnectTypes.logicalType(schema) == LogicalType.CONNECT_DATE ? 86_400_000 : 1);
         }
         if (value instanceof BigDecimal decimal) {
             assertThat(String.valueOf(decimal.scale()))

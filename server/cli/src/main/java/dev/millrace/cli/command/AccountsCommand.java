@@ -4,7 +4,7 @@ import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.users.ClusterAccounts;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.PrincipalAcls;
-import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.rows.NearestName;
 import java.util.Set;
 import org.apache.commons.cli.Option;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;

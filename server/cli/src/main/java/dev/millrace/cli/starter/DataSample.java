@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.connect.task.PlainValues;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.server.TerminalText;
-import dev.millrace.streams.record.mapping.LogicalTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -115,16 +117,16 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
             BigDecimal stripped = decimal.stripTrailingZeros();
             return DecimalNode.valueOf(stripped.setScale(Math.max(0, stripped.scale())));
         }
-        Object carrier = value;
-        if (schema.name().equals(LogicalTypes.VARIABLE_SCALE_DECIMAL) && value instanceof Struct struct) {
-            Map<String, Object> parts = new HashMap<>();
-            schema.fields().forEach(field -> parts.put(field.name(), struct.get(field)));
-            carrier = parts;
+        LogicalType logical = ConnectTypes.logicalType(schema);
+        if (logical == null) {
+            return PlainValues.json(schema, value);
         }
-        return PlainValues.json(
-                schema,
-                LogicalTypes.decoder(schema.name(), schema.version() != null, null)
-                        .apply(carrier));
+        try {
+            return PlainValues.json(
+                    schema, value instanceof Struct ? ConnectValues.toJava(schema, value) : logical.decode(value, 0));
+        } catch (ValueException e) {
+            return PlainValues.json(schema, value); // A value without such a meaning is shown as it is.
+        }
     }
 
     private static boolean declaresNoDigits(Schema schema) {

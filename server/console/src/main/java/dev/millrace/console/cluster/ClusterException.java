@@ -1,6 +1,6 @@
 package dev.millrace.console.cluster;
 
-import dev.millrace.connect.plugin.NearestName;
+import dev.millrace.rows.NearestName;
 import java.util.Collection;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,10 @@
 package dev.millrace.streams.operator.table;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.ChangeTopic;
-import dev.millrace.streams.record.BinaryInput;
-import dev.millrace.streams.record.BinaryOutput;
 import dev.millrace.streams.state.ChangelogFormat;
 import java.util.Arrays;
 import org.apache.kafka.common.errors.SerializationException;
@@ -42,7 +43,7 @@ final class ChangeFormat {
         }
         var both = new BinaryOutput(added.length + removed.length + Long.BYTES);
         both.writeBytes(added);
-        both.writeRaw(removed);
+        both.writeFixed(removed);
         both.writeByte(BOTH);
         return both.toBytes();
     }
@@ -52,14 +53,20 @@ final class ChangeFormat {
         return switch (bytes[end]) {
             case OLD -> new Change(null, value(bytes, 0, end));
             case NEW -> new Change(value(bytes, 0, end), null);
-            case BOTH -> {
-                var in = new BinaryInput(bytes, 0);
-                int length = in.readLength();
-                int start = in.skip(length);
-                yield new Change(value(bytes, start, start + length), value(bytes, start + length, end));
-            }
+            case BOTH -> readBoth(bytes, end);
             default -> throw new SerializationException("The change of a row has the unknown format " + bytes[end]);
         };
+    }
+
+    private Change readBoth(byte[] bytes, int end) {
+        try {
+            var in = new BinaryInput(bytes, 0);
+            int length = in.readLength();
+            int start = in.skip(length);
+            return new Change(value(bytes, start, start + length), value(bytes, start + length, end));
+        } catch (ValueException e) {
+            throw new SerializationException("The change of a row " + e.reason());
+        }
     }
 
     private Object value(byte[] bytes, int from, int to) {

@@ -2,81 +2,65 @@ package dev.millrace.streams.record.avro;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.avro.AvroPrimitive;
+import dev.millrace.rows.avro.AvroScalar;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.avro.StandardType;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversion;
+import dev.millrace.rows.value.MapEntries;
 import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.json.Documents;
-import dev.millrace.streams.record.mapping.Conversions;
-import dev.millrace.streams.record.mapping.LogicalTypes;
+import dev.millrace.streams.record.mapping.JavaTypes;
 import dev.millrace.streams.record.mapping.RecordMapping;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles the reader for a pair of a writer's schema and a Java type. {@code Object} takes maps, lists and the values in them. */
+/** Compiles the decoder for a pair of a writer's schema and a Java type. {@code Object} takes maps, lists and the values in them. */
 final class AvroReaders {
+    private final IdentityHashMap<Schema, Map<DeclaredType, AvroDecoder>> compiled = new IdentityHashMap<>();
 
-    /** Reads one value. */
-    @FunctionalInterface
-    interface Reader {
+    /** Returns a decoder that is compiled at its first use, since a schema may contain itself. */
+    AvroDecoder of(Schema schema, DeclaredType type) {
+        return compiled.computeIfAbsent(schema, first -> new HashMap<>())
+                .computeIfAbsent(type, first -> new AvroDecoder() {
+                    private @Nullable AvroDecoder decoder;
 
-        @Nullable
-        Object read(BinaryInput in);
+                    @Override
+                    public @Nullable Object read(BinaryInput in) throws ValueException {
+                        if (decoder == null) {
+                            decoder = compile(schema, type);
+                        }
+                        return decoder.read(in);
+                    }
+                });
     }
 
-    private final IdentityHashMap<Schema, Map<DeclaredType, Reader>> compiled = new IdentityHashMap<>();
-
-    /** Returns a reader that is compiled at its first use, since a schema may contain itself. */
-    Reader of(Schema schema, DeclaredType type) {
-        return compiled.computeIfAbsent(schema, first -> new HashMap<>()).computeIfAbsent(type, first -> new Reader() {
-            private @Nullable Reader reader;
-
-            @Override
-            public @Nullable Object read(BinaryInput in) {
-                if (reader == null) {
-                    reader = compile(schema, type);
-                }
-                return reader.read(in);
-            }
-        });
-    }
-
-    /** Returns the function from the value that a schema carries to a Java type. */
-    static UnaryOperator<Object> conversion(Schema schema, DeclaredType type) {
-        String connectName = schema.getProp(AvroSchemas.CONNECT_NAME);
-        String name = connectName != null ? connectName : schema.getProp(AvroSchemas.LOGICAL_TYPE);
-        Object scale = schema.getObjectProp(LogicalTypes.SCALE);
-        if (scale == null && schema.getObjectProp("connect.parameters") instanceof Map<?, ?> parameters) {
-            scale = parameters.get(LogicalTypes.SCALE);
-        }
-        UnaryOperator<Object> decoder = LogicalTypes.decoder(
-                name != null ? name : schema.getFullName(),
-                schema.getObjectProp(AvroSchemas.CONNECT_VERSION) != null,
-                scale);
-        UnaryOperator<Object> conversion = Documents.to(type);
-        return value -> conversion.apply(decoder.apply(value));
-    }
-
-    private Reader compile(Schema schema, DeclaredType type) {
+    private AvroDecoder compile(Schema schema, DeclaredType type) throws ValueException {
         Class<?> raw = type.raw();
         Schema.Type kind = schema.getType();
         if (raw == Optional.class) {
-            Reader content = of(schema, type.argument(0));
+            AvroDecoder content = of(schema, type.argument(0));
             return in -> Optional.ofNullable(content.read(in));
         } else if (kind == Schema.Type.NULL) {
-            return in -> null;
+            return AvroPrimitive.NULL;
         } else if (kind == Schema.Type.UNION) {
-            List<Reader> branches =
-                    schema.getTypes().stream().map(branch -> of(branch, type)).toList();
-            return in -> AvroValues.choose(branches, in).read(in);
+            return AvroDecoders.union(
+                    schema.getTypes().stream().map(branch -> of(branch, type)).toList());
         } else if (kind == Schema.Type.RECORD && raw.isRecord()) {
             return record(schema, new RecordMapping(type));
         } else if (raw != Object.class
@@ -84,87 +68,110 @@ final class AvroReaders {
                 && (kind == Schema.Type.MAP || kind == Schema.Type.RECORD || isEntries(schema))) {
             return map(schema, type);
         } else if (kind == Schema.Type.ARRAY && Containers.collection(raw) != null) {
-            return items(schema, type);
+            return list(schema, type);
         }
-        Reader carrier =
+        AvroDecoder carrier =
                 switch (kind) {
                     case RECORD, MAP -> map(schema, DeclaredType.ANY);
-                    case ARRAY -> items(schema, DeclaredType.ANY);
-                    default -> in -> AvroValues.readScalar(schema, in);
+                    case ARRAY -> list(schema, DeclaredType.ANY);
+                    default -> scalar(schema);
                 };
-        UnaryOperator<Object> conversion = conversion(schema, type);
+        Conversion logical = JavaTypes.from(logicalType(schema), scale(schema));
+        Conversion conversion = Documents.to(type);
         return in -> {
             Object value = requireNonNull(carrier.read(in));
-            return Conversions.isEmptyCell(value, type) ? null : conversion.apply(value);
+            return JavaTypes.isEmptyCell(value, type) ? null : conversion.apply(logical.apply(value));
         };
     }
 
-    private Reader record(Schema schema, RecordMapping mapping) {
-        List<Schema.Field> fields = schema.getFields();
-        int[] components =
-                mapping.match(fields.stream().map(AvroSchemas::nameOf).toList());
-        Reader[] readers = new Reader[components.length];
-        for (int index = 0; index < readers.length; index++) {
-            if (components[index] != RecordMapping.NONE) {
-                readers[index] = of(fields.get(index).schema(), mapping.type(components[index]));
+    /** A job gets a fixed UUID in Java's class, and a duration, for which Java has none, as its bytes. */
+    private static AvroDecoder scalar(Schema schema) throws ValueException {
+        StandardType standard = StandardType.of(schema);
+        if (standard == StandardType.FIXED_UUID) {
+            AvroDecoder text = AvroScalar.of(schema).decoder();
+            return in -> UUID.fromString((String) text.read(in));
+        }
+        return (standard == StandardType.BIG_DECIMAL ? AvroScalar.of(schema) : AvroScalar.plain(schema)).decoder();
+    }
+
+    private static @Nullable LogicalType logicalType(Schema schema) {
+        String name = schema.getProp(Props.NAME);
+        return name == null && schema.getProp(Props.LOGICAL_TYPE) != null
+                ? StandardType.named(schema.getProp(Props.LOGICAL_TYPE))
+                : LogicalType.of(
+                        name != null ? name : schema.getFullName(), schema.getObjectProp(Props.VERSION) != null);
+    }
+
+    private static @Nullable Object scale(Schema schema) {
+        Object scale = schema.getObjectProp(Props.SCALE);
+        return scale == null && schema.getObjectProp(Props.PARAMETERS) instanceof Map<?, ?> parameters
+                ? parameters.get(LogicalType.SCALE)
+                : scale;
+    }
+
+    private AvroDecoder record(Schema schema, RecordMapping mapping) {
+        int[] components = mapping.match(
+                schema.getFields().stream().map(AvroTypes::connectName).toList());
+        List<String> places = new ArrayList<>();
+        List<AvroDecoder> fields = new ArrayList<>();
+        for (Schema.Field field : schema.getFields()) {
+            int component = components[field.pos()];
+            boolean isRead = component != RecordMapping.NONE;
+            places.add(isRead ? mapping.recordClass().nameOf(component) : field.name());
+            fields.add(isRead ? of(field.schema(), mapping.type(component)) : AvroDecoders.skipping(field.schema()));
+        }
+        return AvroDecoders.nested(1, AvroDecoders.row(places, fields, new Components(mapping, components)));
+    }
+
+    /** Collects the arguments of a record's constructor. */
+    private record Components(RecordMapping mapping, int[] ofFields)
+            implements AvroDecoders.RowBuilder<@Nullable Object[]> {
+        @Override
+        public @Nullable Object[] begin() {
+            return new Object[mapping.size()];
+        }
+
+        @Override
+        public void set(@Nullable Object[] values, int field, @Nullable Object value) {
+            if (ofFields[field] != RecordMapping.NONE) {
+                values[ofFields[field]] = value;
             }
         }
-        return in -> {
-            in.enter();
-            @Nullable Object[] values = new Object[mapping.size()];
-            for (int index = 0; index < components.length; index++) {
-                if (components[index] == RecordMapping.NONE) {
-                    AvroValues.skip(fields.get(index).schema(), in);
-                    continue;
-                }
-                try {
-                    values[components[index]] = readers[index].read(in);
-                } catch (UnfitValueException e) {
-                    throw e.at(mapping.recordClass().nameOf(components[index]));
-                }
-            }
-            in.leave();
+
+        @Override
+        public Object end(@Nullable Object[] values) {
             return mapping.create(values);
-        };
+        }
     }
 
-    private Reader items(Schema schema, DeclaredType type) {
-        Reader item = of(schema.getElementType(), type.argument(0));
-        return in -> {
-            Collection<Object> items = requireNonNull(Containers.collection(type.raw()));
-            AvroValues.forEachItem(in, () -> items.add(item.read(in)));
-            return items;
-        };
+    private AvroDecoder list(Schema schema, DeclaredType type) {
+        return AvroDecoders.list(
+                of(schema.getElementType(), type.argument(0)), () -> requireNonNull(Containers.collection(type.raw())));
     }
 
     /** Reads a map, the fields of a record, or the array of entries that Connect writes for other keys than text. */
-    private Reader map(Schema schema, DeclaredType type) {
-        UnaryOperator<Object> keyOfName = Conversions.to(type.argument(0));
-        if (schema.getType() == Schema.Type.RECORD) {
-            var fields = new LinkedHashMap<Object, Reader>();
-            schema.getFields()
-                    .forEach(field -> fields.put(
-                            keyOfName.apply(AvroSchemas.nameOf(field)), of(field.schema(), type.argument(1))));
-            return in -> {
-                Map<Object, Object> map = requireNonNull(Containers.map(type.raw()));
-                in.enter();
-                fields.forEach((name, field) -> map.put(name, field.read(in)));
-                in.leave();
-                return map;
-            };
+    private AvroDecoder map(Schema schema, DeclaredType type) throws ValueException {
+        Conversion keyOfName = JavaTypes.to(type.argument(0));
+        Supplier<Map<@Nullable Object, @Nullable Object>> maps = () -> requireNonNull(Containers.map(type.raw()));
+        if (schema.getType() == Schema.Type.MAP) {
+            return AvroDecoders.map(
+                    in -> keyOfName.apply(in.readString()), of(schema.getValueType(), type.argument(1)), maps);
+        } else if (schema.getType() == Schema.Type.ARRAY) {
+            List<Schema.Field> entry = schema.getElementType().getFields();
+            return AvroDecoders.map(
+                    of(entry.get(0).schema(), type.argument(0)), of(entry.get(1).schema(), type.argument(1)), maps);
         }
-        boolean entries = isEntries(schema);
-        Reader key = entries
-                ? of(schema.getElementType().getFields().get(0).schema(), type.argument(0))
-                : in -> keyOfName.apply(in.readString());
-        Reader value = of(
-                entries ? schema.getElementType().getFields().get(1).schema() : schema.getValueType(),
-                type.argument(1));
-        return in -> {
-            Map<Object, Object> map = requireNonNull(Containers.map(type.raw()));
-            AvroValues.forEachItem(in, () -> map.put(key.read(in), value.read(in)));
+        var fields = new ArrayList<Map.Entry<Object, AvroDecoder>>();
+        for (Schema.Field field : schema.getFields()) {
+            fields.add(Map.entry(keyOfName.apply(AvroTypes.connectName(field)), of(field.schema(), type.argument(1))));
+        }
+        return AvroDecoders.nested(1, in -> {
+            Map<@Nullable Object, @Nullable Object> map = maps.get();
+            for (Map.Entry<Object, AvroDecoder> field : fields) {
+                MapEntries.add(map, field.getKey(), field.getValue().read(in));
+            }
             return map;
-        };
+        });
     }
 
     private static boolean isEntries(Schema schema) {
@@ -173,6 +180,6 @@ final class AvroReaders {
                 && schema.getElementType().getFields().stream()
                         .map(Schema.Field::name)
                         .toList()
-                        .equals(List.of("key", "value"));
+                        .equals(List.of(Props.KEY, Props.VALUE));
     }
 }

@@ -1,13 +1,15 @@
 package dev.millrace.streams.record.avro;
 
-import dev.millrace.streams.record.mapping.LogicalTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.avro.StandardType;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.streams.record.mapping.Shape;
 import dev.millrace.streams.record.mapping.Shapes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.Set;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
@@ -18,20 +20,6 @@ import org.apache.avro.Schema;
  */
 final class AvroSchemas {
 
-    static final String LOGICAL_TYPE = "logicalType";
-    static final String CONNECT_NAME = "connect.name";
-    static final String CONNECT_VERSION = "connect.version";
-    /** On a field: its name, where Avro forbids it. */
-    private static final String FIELD_NAME = "millrace.name";
-
-    private static final Map<String, String> STANDARD_TYPES = Map.of(
-            LogicalTypes.CONNECT + "Date",
-            "date",
-            LogicalTypes.CONNECT + "Timestamp",
-            "timestamp-millis",
-            "io.debezium.data.Uuid",
-            "uuid");
-
     private final Set<String> recordNames = new HashSet<>();
     private final IdentityHashMap<Shape, Schema> records = new IdentityHashMap<>();
 
@@ -39,10 +27,6 @@ final class AvroSchemas {
 
     static Schema of(Shape shape) {
         return new AvroSchemas().schema(shape);
-    }
-
-    static String nameOf(Schema.Field field) {
-        return Objects.requireNonNullElse(field.getProp(FIELD_NAME), field.name());
     }
 
     private Schema schema(Shape shape) {
@@ -69,7 +53,7 @@ final class AvroSchemas {
         boolean isDecimal = struct.equals(Shapes.DECIMAL);
         Schema record = Schema.createRecord(
                 isDecimal ? struct.name() : legalName(struct.name(), recordNames), null, null, false);
-        record.addProp(CONNECT_NAME, struct.name());
+        record.addProp(Props.NAME, struct.name());
         var fieldNames = new HashSet<String>();
         var fields = new ArrayList<Schema.Field>();
         for (Shape.Field each : struct.fields()) {
@@ -78,7 +62,7 @@ final class AvroSchemas {
                     ? new Schema.Field(name, schema(each.shape()))
                     : new Schema.Field(name, optional(each.shape()), null, JsonProperties.NULL_VALUE);
             if (!name.equals(each.name())) {
-                field.addProp(FIELD_NAME, each.name());
+                field.addProp(Props.FIELD_NAME, each.name());
             }
             fields.add(field);
         }
@@ -91,19 +75,23 @@ final class AvroSchemas {
                 switch (scalar.carrier()) {
                     case INT8, INT16, INT32 -> Schema.Type.INT;
                     case INT64 -> Schema.Type.LONG;
+                    case FLOAT32 -> Schema.Type.FLOAT;
+                    case FLOAT64 -> Schema.Type.DOUBLE;
                     default -> Schema.Type.valueOf(scalar.carrier().name());
                 });
-        if (scalar.carrier() == Shape.Carrier.INT8 || scalar.carrier() == Shape.Carrier.INT16) {
-            schema.addProp("connect.type", scalar.carrier().typeName());
+        if (scalar.carrier() == ValueType.INT8 || scalar.carrier() == ValueType.INT16) {
+            schema.addProp(Props.TYPE, scalar.carrier().name().toLowerCase(Locale.ROOT));
         }
-        if (scalar.logicalName() != null) {
-            schema.addProp(CONNECT_NAME, scalar.logicalName());
-            if (STANDARD_TYPES.containsKey(scalar.logicalName())) {
-                schema.addProp(LOGICAL_TYPE, STANDARD_TYPES.get(scalar.logicalName()));
+        LogicalType logical = scalar.logical();
+        if (logical != null) {
+            schema.addProp(Props.NAME, logical.schemaName());
+            String standard = StandardType.nameFor(logical, schema.getType());
+            if (standard != null) {
+                schema.addProp(Props.LOGICAL_TYPE, standard);
             }
-        }
-        if (scalar.isVersioned()) {
-            schema.addProp(CONNECT_VERSION, 1);
+            if (logical.hasVersion()) {
+                schema.addProp(Props.VERSION, 1);
+            }
         }
         return schema;
     }

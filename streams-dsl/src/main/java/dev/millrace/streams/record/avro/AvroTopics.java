@@ -1,17 +1,24 @@
 package dev.millrace.streams.record.avro;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.avro.AvroEncoders;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.TopicSchemas;
+import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.schemas.client.WireReader;
-import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.mapping.Shape;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.apache.avro.Schema;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Headers;
@@ -19,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the Avro readers and writers of an application, which share one client of the registry. Any thread. */
 public final class AvroTopics {
+
+    private static final int TYPICAL_BYTES = 128;
 
     private final Registry registry;
     private final RegistryConfig config;
@@ -56,7 +65,8 @@ public final class AvroTopics {
             throw new ConfigException("Topic " + topic + ": a record class is written only with its own schema: remove "
                     + RegistryConfig.USE_LATEST + " and " + RegistryConfig.USE_ID + ", or give the topic an AvroSerde");
         }
-        return new AvroEncoder(shape, writing.id())::write;
+        AvroEncoder encoder = AvroEncoders.payload(own, AvroWriters.of(shape));
+        return value -> write(encoder, writing.id(), value);
     }
 
     /** Returns whether the keys or values of a topic may be Avro. Asks the registry each time. */
@@ -76,17 +86,27 @@ public final class AvroTopics {
         }
     }
 
-    private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {
-        if (schema.getType() == Schema.Type.BYTES) {
-            UnaryOperator<Object> conversion = AvroReaders.conversion(schema, type);
-            return (record, offset) -> conversion.apply(Arrays.copyOfRange(record, offset, record.length));
+    private static byte[] write(AvroEncoder encoder, int schemaId, Object value) {
+        var out = new BinaryOutput(TYPICAL_BYTES);
+        out.begin(WireFormat.PREFIX_BYTES);
+        try {
+            encoder.write(value, out);
+        } catch (ValueException e) {
+            throw new UnfitValueException(e);
         }
-        AvroReaders.Reader reader = new AvroReaders().of(schema, type);
+        byte[] record = out.toBytes();
+        WireFormat.writePrefix(record, schemaId);
+        return record;
+    }
+
+    private static WireReader.PayloadReader<Object> payloadReader(Schema schema, DeclaredType type) {
+        AvroDecoder decoder = AvroDecoders.payload(schema, new AvroReaders().of(schema, type));
         return (record, offset) -> {
-            var in = new BinaryInput(record, offset);
-            Object value = reader.read(in);
-            in.requireEnd();
-            return value;
+            try {
+                return decoder.read(new BinaryInput(record, offset, Containers.DEPTH_MAX));
+            } catch (ValueException e) {
+                throw new UnfitValueException(e);
+            }
         };
     }
 }

@@ -1,14 +1,16 @@
 package dev.millrace.streams.record.json;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversion;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.mapping.Conversions;
-import dev.millrace.streams.record.mapping.LogicalTypes;
+import dev.millrace.streams.record.mapping.JavaTypes;
 import dev.millrace.streams.record.mapping.Shape;
 import dev.millrace.streams.record.mapping.Shapes;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A schema as Connect's envelope has it. An empty one stands for JSON without a schema. */
@@ -46,13 +48,12 @@ record ConnectSchema(Map<?, ?> json) {
     }
 
     /** Returns the function from a value in JSON to the value that it stands for. */
-    UnaryOperator<Object> decoder() {
-        UnaryOperator<Object> logical = LogicalTypes.decoder(
-                String.valueOf(json.get("name")),
-                json.get("version") != null,
-                part("parameters").json.get(LogicalTypes.SCALE));
+    Conversion decoder() throws ValueException {
+        Conversion logical = JavaTypes.from(
+                LogicalType.of(String.valueOf(json.get("name")), json.get("version") != null),
+                part("parameters").json.get(LogicalType.SCALE));
         if (is("bytes")) {
-            UnaryOperator<Object> bytes = Conversions.to(DeclaredType.of(byte[].class));
+            Conversion bytes = JavaTypes.to(DeclaredType.of(byte[].class));
             return value -> logical.apply(value instanceof String ? bytes.apply(value) : value);
         }
         return logical;
@@ -62,11 +63,18 @@ record ConnectSchema(Map<?, ?> json) {
     static Map<String, Object> describe(Shape shape, boolean optional) {
         var schema = new LinkedHashMap<String, Object>();
         if (shape instanceof Shape.Scalar scalar) {
-            schema.put("type", scalar.carrier().typeName());
-            if (scalar.logicalName() != null) {
-                schema.put("name", scalar.logicalName());
+            schema.put(
+                    "type",
+                    switch (scalar.carrier()) {
+                        case FLOAT32 -> "float";
+                        case FLOAT64 -> "double";
+                        default -> scalar.carrier().name().toLowerCase(Locale.ROOT);
+                    });
+            LogicalType logical = scalar.logical();
+            if (logical != null) {
+                schema.put("name", logical.schemaName());
             }
-            if (scalar.isVersioned()) {
+            if (logical != null && logical.hasVersion()) {
                 schema.put("version", 1);
             }
         } else if (shape instanceof Shape.Struct struct) {

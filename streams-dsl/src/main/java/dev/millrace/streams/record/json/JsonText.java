@@ -5,13 +5,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.json.JsonDecoder;
+import dev.millrace.rows.json.JsonEncoder;
+import dev.millrace.rows.json.JsonEncoders;
+import dev.millrace.rows.json.JsonInput;
+import dev.millrace.rows.json.JsonOutput;
+import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.UnfitValueException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +25,24 @@ final class JsonText {
     /** Above the digits of the longest decimal. */
     private static final int NUMBER_CHARS_MAX = 150_000;
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
+    static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNumberLength(NUMBER_CHARS_MAX)
                     .maxStringLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(BinaryInput.DEPTH_MAX)
+                    .maxNestingDepth(Containers.DEPTH_MAX)
                     .build())
             .disable(JsonFactory.Feature.CHARSET_DETECTION)
             .build();
 
+    private static final JsonOutput DOCUMENTS = new JsonOutput(FACTORY);
+    private static final JsonEncoder LISTS = JsonEncoders.list(JsonText::writeDocument);
+    private static final JsonEncoder MAPS = JsonEncoders.object(String::valueOf, JsonText::writeDocument);
+
     private JsonText() {}
 
     /** Reads the one value between two offsets. */
-    static @Nullable Object read(byte[] bytes, int start, int end, JsonReader reader) {
-        try (JsonParser json = FACTORY.createParser(bytes, start, end - start)) {
+    static @Nullable Object read(byte[] bytes, int start, int end, JsonDecoder reader) throws ValueException {
+        try (JsonParser json = JsonInput.parser(FACTORY, bytes, start, end)) {
             if (json.nextToken() == null) {
                 throw new NotJsonException("it is empty");
             }
@@ -50,49 +57,32 @@ final class JsonText {
                     e instanceof JsonProcessingException syntax && syntax.getLocation() != null
                             ? "its syntax is wrong near byte "
                                     + (start + syntax.getLocation().getByteOffset())
-                            : "it is too deep or has too long a number");
+                            : "it is too deep, is not UTF-8, or has too long a number");
         }
     }
 
-    /** Returns a generator that writes nothing between two values. */
-    static JsonGenerator generator(OutputStream out) throws IOException {
-        return FACTORY.createGenerator(out).setRootValueSeparator(null);
-    }
-
-    static UnfitValueException cannotWrite(IOException cause) {
-        return new UnfitValueException("the value can't be written as JSON: " + cause.getMessage(), cause);
+    static byte[] write(JsonOutput output, byte @Nullable [] envelope, JsonEncoder encoder, Object value) {
+        try {
+            return output.write(envelope, encoder, value, (cause, json) -> new UnfitValueException(cause));
+        } catch (IOException e) {
+            throw new UnfitValueException("the value can't be written as JSON: " + e.getMessage(), e);
+        }
     }
 
     /** Returns the text of maps, lists and the values in them. */
     static String textOf(Object document) {
-        var bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = generator(bytes)) {
-            write(document, json);
-        } catch (IOException e) {
-            throw cannotWrite(e);
-        }
-        return bytes.toString(StandardCharsets.UTF_8);
+        return new String(write(DOCUMENTS, null, JsonText::writeDocument, document), StandardCharsets.UTF_8);
     }
 
-    private static void write(@Nullable Object value, JsonGenerator json) throws IOException {
-        if (value instanceof Map<?, ?> map) {
-            json.writeStartObject();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeFieldName(String.valueOf(entry.getKey()));
-                write(entry.getValue(), json);
-            }
-            json.writeEndObject();
-        } else if (value instanceof List<?> list) {
-            json.writeStartArray();
-            for (Object item : list) {
-                write(item, json);
-            }
-            json.writeEndArray();
-        } else if (value == null || value instanceof Number || value instanceof Boolean) {
+    private static void writeDocument(@Nullable Object value, JsonGenerator json) throws IOException, ValueException {
+        if (value instanceof Map) {
+            MAPS.write(value, json);
+        } else if (value instanceof List) {
+            LISTS.write(value, json);
+        } else if (value == null || value instanceof Number || value instanceof Boolean || value instanceof byte[]) {
             json.writeObject(value);
         } else {
-            json.writeString(
-                    value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
+            json.writeString(value.toString());
         }
     }
 }

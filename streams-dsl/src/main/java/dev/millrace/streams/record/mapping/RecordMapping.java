@@ -1,7 +1,7 @@
 package dev.millrace.streams.record.mapping;
 
+import dev.millrace.rows.NearestName;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.NearestName;
 import dev.millrace.streams.record.RecordClass;
 import dev.millrace.streams.record.UnfitValueException;
 import java.lang.annotation.Annotation;
@@ -134,7 +134,8 @@ public final class RecordMapping {
         String name = fieldName(component);
         String present = fields.isEmpty()
                 ? "it has none"
-                : "it has " + String.join(", ", fields) + "; the nearest is '" + NearestName.of(name, fields) + "'";
+                : "it has " + String.join(", ", fields) + "; the nearest is '"
+                        + NearestName.among(name, fields).orElseThrow() + "'";
         return new UnfitValueException("the topic has no field '" + name + "' (" + present
                         + "): rename the component, name its field with @JsonProperty, or make it an Optional")
                 .at(recordClass.nameOf(component));

@@ -1,11 +1,15 @@
 package dev.millrace.streams.record.mapping;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Conversion;
+import dev.millrace.rows.value.Numbers;
 import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.Windowed;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.RecordClass;
 import dev.millrace.streams.record.UnfitValueException;
-import dev.millrace.streams.record.mapping.Shape.Carrier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -16,6 +20,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 /**
  * Chooses the {@link Shape} of a Java type. A schema is fixed before the values are known, so a type's shape must hold
@@ -34,63 +38,57 @@ public final class Shapes {
 
     /** Debezium's VariableScaleDecimal. */
     public static final Shape.Struct DECIMAL = new Shape.Struct(
-            LogicalTypes.VARIABLE_SCALE_DECIMAL,
+            LogicalType.VARIABLE_SCALE_DECIMAL.schemaName(),
             List.of(
                     new Shape.Field(
-                            LogicalTypes.SCALE, "scale", plain(Carrier.INT32), value -> ExactNumbers.toDecimal(value)
-                                    .scale()),
+                            LogicalType.SCALE,
+                            "scale",
+                            plain(ValueType.INT32, Integer.class),
+                            value -> Numbers.toDecimal(value).scale()),
                     new Shape.Field(
-                            LogicalTypes.UNSCALED, "digits", plain(Carrier.BYTES), value -> ExactNumbers.toDecimal(
-                                            value)
-                                    .unscaledValue()
-                                    .toByteArray())));
-
-    private static final Shape TIMESTAMP = text("ZonedTimestamp", Object::toString);
+                            LogicalType.DIGITS,
+                            "digits",
+                            plain(ValueType.BYTES, byte[].class),
+                            value -> Numbers.toDecimal(value).unscaledValue().toByteArray())));
 
     private static final Map<Class<?>, Shape> SCALARS = Map.ofEntries(
-            Map.entry(String.class, new Shape.Scalar(Carrier.STRING, null, String.class::cast)),
-            Map.entry(Boolean.class, plain(Carrier.BOOLEAN)),
-            Map.entry(Byte.class, plain(Carrier.INT8)),
-            Map.entry(Short.class, plain(Carrier.INT16)),
-            Map.entry(Integer.class, plain(Carrier.INT32)),
-            Map.entry(Long.class, plain(Carrier.INT64)),
-            Map.entry(Float.class, plain(Carrier.FLOAT)),
-            Map.entry(Double.class, plain(Carrier.DOUBLE)),
-            Map.entry(byte[].class, plain(Carrier.BYTES)),
+            Map.entry(String.class, text(Conversion.NONE)),
+            Map.entry(Boolean.class, plain(ValueType.BOOLEAN, Boolean.class)),
+            Map.entry(Byte.class, plain(ValueType.INT8, Byte.class)),
+            Map.entry(Short.class, plain(ValueType.INT16, Short.class)),
+            Map.entry(Integer.class, plain(ValueType.INT32, Integer.class)),
+            Map.entry(Long.class, plain(ValueType.INT64, Long.class)),
+            // Equal keys need equal bytes, and NaN has many.
+            Map.entry(
+                    Float.class,
+                    new Shape.Scalar(
+                            ValueType.FLOAT32, null, value -> value.equals(Float.NaN) ? (Object) Float.NaN : value)),
+            Map.entry(
+                    Double.class,
+                    new Shape.Scalar(
+                            ValueType.FLOAT64, null, value -> value.equals(Double.NaN) ? (Object) Double.NaN : value)),
+            Map.entry(byte[].class, plain(ValueType.BYTES, byte[].class)),
             Map.entry(BigDecimal.class, DECIMAL),
             Map.entry(BigInteger.class, DECIMAL),
-            Map.entry(UUID.class, new Shape.Scalar(Carrier.STRING, "io.debezium.data.Uuid", Object::toString)),
-            Map.entry(Instant.class, TIMESTAMP),
+            Map.entry(UUID.class, logical(LogicalType.UUID)),
+            Map.entry(Instant.class, logical(LogicalType.ZONED_TIMESTAMP)),
             Map.entry(
                     OffsetDateTime.class,
-                    text(
-                            "ZonedTimestamp",
-                            value -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.format((OffsetDateTime) value))),
+                    formatted(LogicalType.ZONED_TIMESTAMP, DateTimeFormatter.ISO_OFFSET_DATE_TIME, "")),
+            Map.entry(OffsetTime.class, logical(LogicalType.ZONED_TIME)),
             Map.entry(
-                    OffsetTime.class,
-                    text("ZonedTime", value -> DateTimeFormatter.ISO_OFFSET_TIME.format((OffsetTime) value))),
-            Map.entry(LocalDateTime.class, text("IsoTimestamp", value -> local(value) + "Z")),
-            Map.entry(
-                    LocalDate.class,
-                    count(
-                            Carrier.INT32,
-                            LogicalTypes.CONNECT + "Date",
-                            value -> Math.toIntExact(((LocalDate) value).toEpochDay()))),
-            Map.entry(
-                    LocalTime.class,
-                    count(Carrier.INT64, LogicalTypes.DEBEZIUM_TIME + "NanoTime", value -> ((LocalTime) value)
-                            .toNanoOfDay())),
-            Map.entry(
-                    Duration.class,
-                    count(Carrier.INT64, LogicalTypes.DEBEZIUM_TIME + "NanoDuration", value -> ((Duration) value)
-                            .toNanos())));
+                    LocalDateTime.class,
+                    formatted(LogicalType.ISO_TIMESTAMP, DateTimeFormatter.ISO_LOCAL_DATE_TIME, "Z")),
+            Map.entry(LocalDate.class, logical(LogicalType.CONNECT_DATE)),
+            Map.entry(LocalTime.class, logical(LogicalType.NANO_TIME)),
+            Map.entry(Duration.class, logical(LogicalType.NANO_DURATION)));
 
     /** A reader without the schema understands only text. */
     private static final Map<Class<?>, Shape> READABLE = Map.of(
-            LocalDateTime.class, text("IsoTimestamp", Shapes::local),
-            LocalDate.class, text("IsoDate", Object::toString),
-            LocalTime.class, text("IsoTime", value -> DateTimeFormatter.ISO_LOCAL_TIME.format((LocalTime) value)),
-            Duration.class, text("Interval", Object::toString));
+            LocalDateTime.class, formatted(LogicalType.ISO_TIMESTAMP, DateTimeFormatter.ISO_LOCAL_DATE_TIME, ""),
+            LocalDate.class, new Shape.Scalar(ValueType.STRING, LogicalType.ISO_DATE, Object::toString),
+            LocalTime.class, formatted(LogicalType.ISO_TIME, DateTimeFormatter.ISO_LOCAL_TIME, ""),
+            Duration.class, logical(LogicalType.INTERVAL));
 
     private final boolean readable;
     private final Set<DeclaredType> enclosing = new HashSet<>();
@@ -119,9 +117,9 @@ public final class Shapes {
         if (scalar != null) {
             return scalar;
         } else if (raw.isEnum()) {
-            return new Shape.Scalar(Carrier.STRING, null, value -> ((Enum<?>) value).name());
-        } else if (Conversions.isScalar(type)) {
-            return new Shape.Scalar(Carrier.STRING, null, Object::toString);
+            return text(value -> ((Enum<?>) value).name());
+        } else if (JavaTypes.isScalar(type)) {
+            return text(Object::toString);
         } else if (raw.isRecord()) {
             return struct(type);
         } else if (Collection.class.isAssignableFrom(raw)) {
@@ -140,9 +138,9 @@ public final class Shapes {
                                             .value)));
         }
         // A type argument that no value has shown yet stays null or empty, so this fails only for a value.
-        return new Shape.Scalar(Carrier.STRING, null, value -> {
-            throw new UnfitValueException("the type " + type
-                    + " has no schema: use a record, enum, collection or basic type, or give the topic a serde");
+        return text(value -> {
+            throw new ValueException("has the type " + type
+                    + ", which has no schema: use a record, enum, collection or basic type, or give the topic a serde");
         });
     }
 
@@ -182,9 +180,7 @@ public final class Shapes {
         } else {
             fields.add(new Shape.Field("key", "Windowed.key", shape(key), value -> ((Windowed<?>) value).key()));
         }
-        Shape bound = readable
-                ? TIMESTAMP
-                : count(Carrier.INT64, LogicalTypes.CONNECT + "Timestamp", value -> ((Instant) value).toEpochMilli());
+        Shape bound = logical(readable ? LogicalType.ZONED_TIMESTAMP : LogicalType.CONNECT_TIMESTAMP);
         fields.add(new Shape.Field("windowStart", "Window.start", bound, value -> ((Windowed<?>) value)
                 .window()
                 .startTime()));
@@ -197,25 +193,27 @@ public final class Shapes {
         return new Shape.Struct("Windowed", fields);
     }
 
-    private static Shape plain(Carrier carrier) {
-        return new Shape.Scalar(carrier, null, UnaryOperator.identity());
+    /** The items of a generic type may differ from the first, whose class is the schema's. */
+    private static Shape plain(ValueType carrier, Class<?> type) {
+        return new Shape.Scalar(carrier, null, JavaTypes.to(DeclaredType.of(type)));
     }
 
-    private static Shape text(String debeziumName, UnaryOperator<Object> encoder) {
-        return new Shape.Scalar(Carrier.STRING, LogicalTypes.DEBEZIUM_TIME + debeziumName, encoder);
+    private static Shape text(Conversion encoder) {
+        return new Shape.Scalar(ValueType.STRING, null, encoder);
     }
 
-    private static Shape count(Carrier carrier, String name, UnaryOperator<Object> encoder) {
-        return new Shape.Scalar(carrier, name, value -> {
+    private static Shape logical(LogicalType type) {
+        return new Shape.Scalar(type.carrier(), type, value -> {
             try {
-                return encoder.apply(value);
-            } catch (ArithmeticException e) {
-                throw new UnfitValueException("the value is beyond the range of " + name + ": write it as a String", e);
+                return type.toCarrier(value);
+            } catch (ValueException e) {
+                throw e.withRemedy("write it as a String");
             }
         });
     }
 
-    private static String local(Object value) {
-        return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format((LocalDateTime) value);
+    private static Shape formatted(LogicalType type, DateTimeFormatter form, String suffix) {
+        return new Shape.Scalar(type.carrier(), type, value -> form.format((TemporalAccessor) value)
+                .concat(suffix));
     }
 }

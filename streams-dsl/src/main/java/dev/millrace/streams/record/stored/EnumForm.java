@@ -1,7 +1,8 @@
 package dev.millrace.streams.record.stored;
 
-import dev.millrace.streams.record.BinaryInput;
-import dev.millrace.streams.record.BinaryOutput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.record.UnfitValueException;
 import java.util.Arrays;
 
@@ -34,10 +35,10 @@ final class EnumForm implements NamedForm {
 
     @SuppressWarnings("EnumOrdinal") // The ordinal is only an index in memory.
     void write(Enum<?> constant, BinaryOutput out) {
-        out.writeRaw(names[constant.ordinal()]);
+        out.writeFixed(names[constant.ordinal()]);
     }
 
-    Object read(BinaryInput in) {
+    Object read(BinaryInput in) throws ValueException {
         for (int index = 0; index < names.length; index++) {
             if (in.skipIfNext(names[index])) {
                 return constants[index];

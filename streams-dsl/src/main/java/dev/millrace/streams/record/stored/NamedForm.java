@@ -1,6 +1,6 @@
 package dev.millrace.streams.record.stored;
 
-import dev.millrace.streams.record.BinaryOutput;
+import dev.millrace.rows.binary.BinaryOutput;
 import java.nio.charset.StandardCharsets;
 
 /** The stored form of a record class or an enum. It starts with the name of the class. */

@@ -1,7 +1,8 @@
 package dev.millrace.streams.record.stored;
 
-import dev.millrace.streams.record.BinaryInput;
-import dev.millrace.streams.record.BinaryOutput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 
 /**
  * Writes whole numbers so that their unsigned bytes sort as the numbers do, which a range of a store's keys depends on. A small number is one byte. The
@@ -32,7 +33,7 @@ final class OrderedNumbers {
         return small ? 1 : 1 + Long.BYTES - Long.numberOfLeadingZeros(number < 0 ? ~number : number) / Byte.SIZE;
     }
 
-    static long read(BinaryInput in) {
+    static long read(BinaryInput in) throws ValueException {
         int head = in.readByte() - ZERO;
         if (head >= SMALL_MIN && head <= SMALL_MAX) {
             return head;
@@ -44,10 +45,10 @@ final class OrderedNumbers {
         return number;
     }
 
-    static int readInt(BinaryInput in) {
+    static int readInt(BinaryInput in) throws ValueException {
         long number = read(in);
         if (number != (int) number) {
-            throw BinaryInput.damaged();
+            throw BinaryInput.damaged("a number is out of range");
         }
         return (int) number;
     }

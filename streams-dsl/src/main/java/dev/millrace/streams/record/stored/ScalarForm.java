@@ -1,7 +1,8 @@
 package dev.millrace.streams.record.stored;
 
-import dev.millrace.streams.record.BinaryInput;
-import dev.millrace.streams.record.BinaryOutput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -23,11 +24,15 @@ import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of a type without parts, both ways. */
-record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer, Function<BinaryInput, T> reader) {
+record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer, Reader<T> reader) {
+
+    @FunctionalInterface
+    interface Reader<T> {
+        T read(BinaryInput in) throws ValueException;
+    }
 
     /** In the order of their tags. */
     private static final List<ScalarForm<?>> ALL = List.of(
@@ -41,18 +46,18 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
             new ScalarForm<>(0x92, Byte.class, (value, out) -> out.writeByte(value), in -> (byte) in.readByte()),
             new ScalarForm<>(
                     0x93, Boolean.class, (value, out) -> out.writeByte(value ? 1 : 0), in -> in.readByte() != 0),
-            new ScalarForm<>(
-                    0x94, Character.class, (value, out) -> out.writeFixed(value, 2), in -> (char) in.readFixed(2)),
+            new ScalarForm<>(0x94, Character.class, (value, out) -> out.writeLittleEndian(value, 2), in ->
+                    (char) in.readLittleEndian(2)),
             new ScalarForm<>(
                     0x95,
                     Double.class,
-                    (value, out) -> out.writeFixed(Double.doubleToLongBits(value), Long.BYTES),
-                    in -> Double.longBitsToDouble(in.readFixed(Long.BYTES))),
+                    (value, out) -> out.writeLittleEndian(Double.doubleToLongBits(value), Long.BYTES),
+                    in -> Double.longBitsToDouble(in.readLittleEndian(Long.BYTES))),
             new ScalarForm<>(
                     0x96,
                     Float.class,
-                    (value, out) -> out.writeFixed(Float.floatToIntBits(value), Integer.BYTES),
-                    in -> Float.intBitsToFloat((int) in.readFixed(Integer.BYTES))),
+                    (value, out) -> out.writeLittleEndian(Float.floatToIntBits(value), Integer.BYTES),
+                    in -> Float.intBitsToFloat((int) in.readLittleEndian(Integer.BYTES))),
             new ScalarForm<>(0x97, byte[].class, (value, out) -> out.writeBytes(value), BinaryInput::readBytes),
             new ScalarForm<>(0x98, BigDecimal.class, ScalarForm::writeDecimal, ScalarForm::readDecimal),
             new ScalarForm<>(
@@ -64,10 +69,10 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
                     0x9A,
                     UUID.class,
                     (value, out) -> {
-                        out.writeFixed(value.getMostSignificantBits(), Long.BYTES);
-                        out.writeFixed(value.getLeastSignificantBits(), Long.BYTES);
+                        out.writeLittleEndian(value.getMostSignificantBits(), Long.BYTES);
+                        out.writeLittleEndian(value.getLeastSignificantBits(), Long.BYTES);
                     },
-                    in -> new UUID(in.readFixed(Long.BYTES), in.readFixed(Long.BYTES))),
+                    in -> new UUID(in.readLittleEndian(Long.BYTES), in.readLittleEndian(Long.BYTES))),
             new ScalarForm<>(
                     0x9B,
                     Instant.class,
@@ -139,12 +144,12 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
                 .orElse(null);
     }
 
-    static Object read(int tag, BinaryInput in) {
+    static Object read(int tag, BinaryInput in) throws ValueException {
         int index = tag - Tag.FIRST_SCALAR;
         if (index < 0 || index >= ALL.size()) {
-            throw BinaryInput.damaged();
+            throw BinaryInput.damaged("a tag is unknown");
         }
-        return ALL.get(index).reader.apply(in);
+        return ALL.get(index).reader.read(in);
     }
 
     void write(Object value, BinaryOutput out) {
@@ -163,7 +168,7 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
         }
     }
 
-    private static BigDecimal readDecimal(BinaryInput in) {
+    private static BigDecimal readDecimal(BinaryInput in) throws ValueException {
         long head = OrderedNumbers.read(in);
         int scale = (int) (head >> 1);
         return (head & 1) == 0
@@ -175,7 +180,7 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
         writePair(value.toEpochSecond(ZoneOffset.UTC), value.get(ChronoField.NANO_OF_SECOND), out);
     }
 
-    private static LocalDateTime readLocal(BinaryInput in) {
+    private static LocalDateTime readLocal(BinaryInput in) throws ValueException {
         return LocalDateTime.ofEpochSecond(OrderedNumbers.read(in), OrderedNumbers.readInt(in), ZoneOffset.UTC);
     }
 
@@ -184,7 +189,7 @@ record ScalarForm<T>(int tag, Class<T> type, BiConsumer<T, BinaryOutput> writer,
         OrderedNumbers.write(value.getOffset().getTotalSeconds(), out);
     }
 
-    private static OffsetDateTime readWithOffset(BinaryInput in) {
+    private static OffsetDateTime readWithOffset(BinaryInput in) throws ValueException {
         return readLocal(in).atOffset(ZoneOffset.ofTotalSeconds(OrderedNumbers.readInt(in)));
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.streams.record.stored;
 
-import dev.millrace.streams.record.BinaryInput;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.streams.record.UnfitValueException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class StoredClasses {
     }
 
     /** Reads the name of a class, and returns its form. */
-    NamedForm read(BinaryInput in) {
+    NamedForm read(BinaryInput in) throws ValueException {
         for (NamedForm form : known) {
             if (in.skipIfNext(form.storedName())) {
                 return form;

@@ -1,7 +1,8 @@
 package dev.millrace.streams.record.stored;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.record.BinaryInput;
 import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.UnfitValueException;
@@ -40,13 +41,17 @@ final class StoredReader implements Deserializer<Object> {
         if (bytes.length == 0 || (bytes[0] & 0xFF) < Tag.FIRST || (bytes[0] & 0xFF) > Tag.LAST) {
             return new String(bytes, StandardCharsets.UTF_8);
         }
-        var in = new BinaryInput(bytes, 0);
-        Object value = read(in, DeclaredType.ANY);
-        in.requireEnd();
-        return value;
+        try {
+            var in = new BinaryInput(bytes, 0, Containers.DEPTH_MAX);
+            Object value = read(in, DeclaredType.ANY);
+            in.requireEnd();
+            return value;
+        } catch (ValueException e) {
+            throw new UnfitValueException(e);
+        }
     }
 
-    private @Nullable Object read(BinaryInput in, DeclaredType type) {
+    private @Nullable Object read(BinaryInput in, DeclaredType type) throws ValueException {
         int tag = in.readByte();
         return switch (tag) {
             case Tag.NULL -> null;
@@ -67,16 +72,16 @@ final class StoredReader implements Deserializer<Object> {
         return fitted != null ? fitted : fit(number, type);
     }
 
-    private static String readUtf16(BinaryInput in) {
+    private static String readUtf16(BinaryInput in) throws ValueException {
         char[] units = new char[in.readLength()];
         for (int index = 0; index < units.length; index++) {
-            units[index] = (char) in.readFixed(Character.BYTES);
+            units[index] = (char) in.readLittleEndian(Character.BYTES);
         }
         return new String(units);
     }
 
-    private Object readNested(int tag, BinaryInput in, DeclaredType type) {
-        in.enter();
+    private Object readNested(int tag, BinaryInput in, DeclaredType type) throws ValueException {
+        in.descend(1);
         Object value =
                 switch (tag) {
                     case Tag.RECORD -> readRecord(in, type);
@@ -90,24 +95,24 @@ final class StoredReader implements Deserializer<Object> {
                     case Tag.SORTED_SET -> readItems(in, type, TreeSet.class);
                     case Tag.MAP -> readMap(in, type, LinkedHashMap.class);
                     case Tag.SORTED_MAP -> readMap(in, type, TreeMap.class);
-                    default -> throw BinaryInput.damaged();
+                    default -> throw BinaryInput.damaged("a tag is unknown");
                 };
-        in.leave();
+        in.ascend(1);
         return value;
     }
 
     @SuppressWarnings("NullAway") // Either part may be null, which KeyValue does not annotate.
-    private Object readPair(BinaryInput in, DeclaredType type) {
+    private Object readPair(BinaryInput in, DeclaredType type) throws ValueException {
         return new KeyValue<>(read(in, type.argument(0)), read(in, type.argument(1)));
     }
 
-    private Object readRecord(BinaryInput in, DeclaredType type) {
+    private Object readRecord(BinaryInput in, DeclaredType type) throws ValueException {
         RecordForm form = form(RecordForm.class, in);
         boolean generic = type.raw() == form.type() && !type.arguments().isEmpty();
         @Nullable Object[] values = form.absentValues();
         int place = 0;
         for (int first = in.readByte(); first != RecordForm.END; first = in.readByte()) {
-            int id = first | (int) in.readFixed(Integer.BYTES - 1) << Byte.SIZE;
+            int id = first | (int) in.readLittleEndian(Integer.BYTES - 1) << Byte.SIZE;
             while (place < form.fields.length && form.fields[place].id() < id) {
                 place++;
             }
@@ -130,7 +135,7 @@ final class StoredReader implements Deserializer<Object> {
         return form.recordClass.create(values);
     }
 
-    private void skipRemoved(BinaryInput in, RecordForm form) {
+    private void skipRemoved(BinaryInput in, RecordForm form) throws ValueException {
         if (isKey) {
             throw new UnfitValueException("the key " + form.type().getName()
                     + " has lost a component, so different keys would become one: add it again" + OR_START_OVER);
@@ -139,9 +144,9 @@ final class StoredReader implements Deserializer<Object> {
     }
 
     /** Skips a value without loading its classes, which may be gone. */
-    private static void skip(BinaryInput in) {
+    private static void skip(BinaryInput in) throws ValueException {
         int tag = in.readByte();
-        in.enter();
+        in.descend(1);
         switch (tag) {
             case Tag.NULL -> {}
             case Tag.TEXT -> in.skip(in.readLength());
@@ -164,17 +169,18 @@ final class StoredReader implements Deserializer<Object> {
             case Tag.MAP, Tag.SORTED_MAP -> skip(in, 2L * in.readLength());
             default -> ScalarForm.read(tag, in);
         }
-        in.leave();
+        in.ascend(1);
     }
 
-    private static void skip(BinaryInput in, long count) {
+    private static void skip(BinaryInput in, long count) throws ValueException {
         for (long left = count; left > 0; left--) {
             skip(in);
         }
     }
 
-    private Object readItems(BinaryInput in, DeclaredType type, Class<?> stored) {
-        Collection<Object> items = Containers.collection(type.raw().isAssignableFrom(stored) ? stored : type.raw());
+    private Object readItems(BinaryInput in, DeclaredType type, Class<?> stored) throws ValueException {
+        Collection<@Nullable Object> items =
+                Containers.collection(type.raw().isAssignableFrom(stored) ? stored : type.raw());
         int count = in.readLength();
         if (items == null) {
             throw changed(stored, type);
@@ -188,8 +194,9 @@ final class StoredReader implements Deserializer<Object> {
         return items;
     }
 
-    private Object readMap(BinaryInput in, DeclaredType type, Class<?> stored) {
-        Map<Object, Object> map = Containers.map(type.raw().isAssignableFrom(stored) ? stored : type.raw());
+    private Object readMap(BinaryInput in, DeclaredType type, Class<?> stored) throws ValueException {
+        Map<@Nullable Object, @Nullable Object> map =
+                Containers.map(type.raw().isAssignableFrom(stored) ? stored : type.raw());
         if (map == null) {
             throw changed(stored, type);
         }
@@ -199,7 +206,7 @@ final class StoredReader implements Deserializer<Object> {
         return map;
     }
 
-    private <F extends NamedForm> F form(Class<F> kind, BinaryInput in) {
+    private <F extends NamedForm> F form(Class<F> kind, BinaryInput in) throws ValueException {
         NamedForm form = classes.read(in);
         if (!kind.isInstance(form)) {
             throw new UnfitValueException("the stored class " + form.type().getName()

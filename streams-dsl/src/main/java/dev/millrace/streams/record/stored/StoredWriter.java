@@ -1,8 +1,10 @@
 package dev.millrace.streams.record.stored;
 
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.value.Unicode;
 import dev.millrace.streams.kstream.KeyValue;
-import dev.millrace.streams.record.BinaryInput;
-import dev.millrace.streams.record.BinaryOutput;
+import dev.millrace.streams.record.Containers;
 import dev.millrace.streams.record.UnfitValueException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -42,7 +44,7 @@ final class StoredWriter implements Serializer<Object> {
 
     @Override
     public byte @Nullable [] serialize(String topic, @Nullable Object value) {
-        if (value instanceof String text && BinaryOutput.fitsUtf8(text)) {
+        if (value instanceof String text && Unicode.isValid(text)) {
             return text.getBytes(StandardCharsets.UTF_8);
         }
         return value == null ? null : bytesOf(value, 0);
@@ -66,7 +68,7 @@ final class StoredWriter implements Serializer<Object> {
         } else if (value instanceof Enum<?> constant) {
             var form = (EnumForm) classes.of(constant.getDeclaringClass());
             out.writeByte(Tag.ENUM);
-            out.writeRaw(form.storedName());
+            out.writeFixed(form.storedName());
             form.write(constant, out);
         } else {
             Optional<ScalarForm<?>> scalar = SCALARS.get(value.getClass());
@@ -84,20 +86,20 @@ final class StoredWriter implements Serializer<Object> {
     }
 
     private static void writeText(String text, BinaryOutput out) {
-        if (BinaryOutput.fitsUtf8(text)) {
+        if (Unicode.isValid(text)) {
             out.writeByte(Tag.TEXT);
             out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
         } else {
             out.writeByte(Tag.UTF16_TEXT);
             out.writeLong(text.length());
-            text.chars().forEach(unit -> out.writeFixed(unit, Character.BYTES));
+            text.chars().forEach(unit -> out.writeLittleEndian(unit, Character.BYTES));
         }
     }
 
     private void writeRecord(Object record, BinaryOutput out, int depth) {
         var form = (RecordForm) classes.of(record.getClass());
         out.writeByte(Tag.RECORD);
-        out.writeRaw(form.storedName());
+        out.writeFixed(form.storedName());
         for (RecordForm.Field field : form.fields) {
             Object value = form.recordClass.get(record, field.index());
             if (field.type().raw() == Optional.class && value != null) {
@@ -106,7 +108,7 @@ final class StoredWriter implements Serializer<Object> {
             if (value == null) {
                 continue;
             }
-            out.writeFixed(field.id(), Integer.BYTES);
+            out.writeLittleEndian(field.id(), Integer.BYTES);
             try {
                 if (field.integral()) {
                     writeLong(((Number) value).longValue(), out);
@@ -193,7 +195,7 @@ final class StoredWriter implements Serializer<Object> {
     private static void writeInOrder(int tag, List<byte[]> items, BinaryOutput out) {
         out.writeByte(tag);
         out.writeLong(items.size());
-        items.stream().sorted(Arrays::compare).forEach(out::writeRaw);
+        items.stream().sorted(Arrays::compare).forEach(out::writeFixed);
     }
 
     private static void requireNaturalOrder(@Nullable Comparator<?> comparator) {
@@ -204,8 +206,9 @@ final class StoredWriter implements Serializer<Object> {
     }
 
     private static int deeper(int depth) {
-        if (depth >= BinaryInput.DEPTH_MAX) {
-            throw BinaryInput.tooDeep();
+        if (depth >= Containers.DEPTH_MAX) {
+            throw new UnfitValueException(
+                    BinaryInput.tooDeep(Containers.DEPTH_MAX).withRemedy("use a list"));
         }
         return depth + 1;
     }

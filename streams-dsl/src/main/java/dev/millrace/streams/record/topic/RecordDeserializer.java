@@ -1,17 +1,19 @@
 package dev.millrace.streams.record.topic;
 
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.json.SchemaHeader;
+import dev.millrace.rows.value.Conversion;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.streams.record.DeclaredType;
+import dev.millrace.streams.record.UnfitValueException;
 import dev.millrace.streams.record.avro.AvroTopics;
 import dev.millrace.streams.record.json.Documents;
-import dev.millrace.streams.record.json.JsonDecoder;
+import dev.millrace.streams.record.json.JsonPayloadReader;
 import dev.millrace.streams.record.json.NotJsonException;
-import dev.millrace.streams.record.json.SchemaHeader;
 import java.time.temporal.Temporal;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -33,8 +35,8 @@ final class RecordDeserializer<T> implements Deserializer<T> {
     /** A basic type is decoded as it is and then converted, since it may be the only field of a struct. */
     private final DeclaredType decoded;
 
-    private final UnaryOperator<Object> conversion;
-    private final JsonDecoder json;
+    private final Conversion conversion;
+    private final JsonPayloadReader json;
     private final Map<String, Boolean> hasSchema = new HashMap<>();
     private AvroTopics.@Nullable Decoder avro;
 
@@ -45,7 +47,7 @@ final class RecordDeserializer<T> implements Deserializer<T> {
         this.isRecord = type.isRecord();
         this.decoded = isRecord ? this.type : DeclaredType.ANY;
         this.conversion = Documents.to(this.type);
-        this.json = new JsonDecoder(decoded);
+        this.json = new JsonPayloadReader(decoded);
     }
 
     @Override
@@ -59,17 +61,25 @@ final class RecordDeserializer<T> implements Deserializer<T> {
         if (bytes == null) {
             return null;
         }
-        Object value = decode(topic, headers, bytes);
+        try {
+            return (T) convert(decode(topic, headers, bytes));
+        } catch (ValueException e) {
+            throw new UnfitValueException(e);
+        }
+    }
+
+    private @Nullable Object convert(@Nullable Object given) throws ValueException {
+        Object value = given;
         if (isKey && value instanceof Map<?, ?> struct && struct.size() == 1) {
             value = struct.values().iterator().next();
         }
         if (isKey && value instanceof byte[] binary && type.raw() == String.class) {
             value = Base64.getEncoder().encodeToString(binary); // So any key can be read as text.
         }
-        return (T) (isRecord || value == null ? value : conversion.apply(value));
+        return isRecord || value == null ? value : conversion.apply(value);
     }
 
-    private @Nullable Object decode(String topic, @Nullable Headers headers, byte[] bytes) {
+    private @Nullable Object decode(String topic, @Nullable Headers headers, byte[] bytes) throws ValueException {
         if (isAvro(topic, headers, bytes)) {
             if (avro == null) {
                 avro = format.avro().decoder(decoded, isKey);

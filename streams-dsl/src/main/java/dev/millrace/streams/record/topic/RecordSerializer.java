@@ -1,9 +1,9 @@
 package dev.millrace.streams.record.topic;
 
+import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.schemas.client.WireFormat;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.json.JsonEncoder;
-import dev.millrace.streams.record.json.SchemaHeader;
+import dev.millrace.streams.record.json.JsonPayloadWriter;
 import dev.millrace.streams.record.mapping.RuntimeTypes;
 import dev.millrace.streams.record.mapping.Shape;
 import dev.millrace.streams.record.mapping.Shapes;
@@ -91,7 +91,7 @@ final class RecordSerializer<T> implements Serializer<T> {
             return (value, headers) -> avro.apply(value);
         }
         boolean enveloped = format.format() == Format.CONNECT_JSON;
-        var json = new JsonEncoder(shape, enveloped);
+        var json = new JsonPayloadWriter(shape, enveloped);
         return (value, headers) -> {
             byte[] bytes = json.write(value);
             if (!enveloped && headers != null) {

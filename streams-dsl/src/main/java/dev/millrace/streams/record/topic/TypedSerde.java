@@ -2,7 +2,7 @@ package dev.millrace.streams.record.topic;
 
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.record.DeclaredType;
-import dev.millrace.streams.record.mapping.Conversions;
+import dev.millrace.streams.record.mapping.JavaTypes;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.Serializer;
 public record TypedSerde<T>(Class<T> type) implements Serde<T> {
 
     public TypedSerde {
-        if (!type.isRecord() && !Conversions.isScalar(DeclaredType.of(type))) {
+        if (!type.isRecord() && !JavaTypes.isScalar(DeclaredType.of(type))) {
             throw new TopologyException("A topic can't be read as " + type.getTypeName()
                     + ": use a record, an enum or a basic type such as String or Long, or pass a serde with Consumed.");
         }

@@ -256,13 +256,13 @@ class RecordSerdeTest {
         assertThat(read.apply(new Cells("", "null"))).isEqualTo(new Row(null, null));
         assertThat(read.apply(new Cells("null", " [1]"))).isEqualTo(new Row(null, List.of(1L)));
         assertThatThrownBy(() -> read.apply(new Cells("", "[1;2]")))
-                .hasMessageStartingWith("Row.codes: the topic's text can't be read as List<Long> in JSON");
+                .hasMessageStartingWith("Row.codes: the value is text, so it can't be read as List<Long> in JSON");
     }
 
     @Test
     void names_the_form_of_a_time_that_it_refuses() {
         assertThatThrownBy(() -> value(Instant.class, "10/16/17 22:59"))
-                .hasMessageContaining("can't be read as Instant in ISO 8601");
+                .hasMessageContaining("is no timestamp as 2024-03-01T10:15:30Z, so it can't be read as Instant");
     }
 
     @Test
@@ -356,7 +356,7 @@ class RecordSerdeTest {
         record Odd(Object any) {}
         assertThatThrownBy(() ->
                         TopicFormat.DEFAULT.serde(Odd.class, false).serializer().serialize("odd", new Odd(1)))
-                .hasMessageStartingWith("Odd.any: the type Object has no schema");
+                .hasMessageStartingWith("Odd.any: the value has the type Object, which has no schema");
     }
 
     @Test

@@ -26,7 +26,7 @@ class TypedMessagesTest {
         assertThatThrownBy(() -> pipe("{\"id\":\"x\"}"))
                 .hasMessage(
                         "Operator 'orders' can't read the value from topic 'in', topic=in partition=0 offset=0: "
-                                + "Order.id: the topic's text can't be read as a finite number: correct the value or the type. "
+                                + "Order.id: the value is no number, so it can't be read as long: correct the value or the type. "
                                 + "If only some records are bad, drop them: deserialization.exception.handler=log-and-continue.");
     }
 
@@ -45,7 +45,7 @@ class TypedMessagesTest {
                 .to("out", Produced.as("ids"));
         assertThatThrownBy(() -> pipe("{\"id\":1}"))
                 .hasMessageStartingWith("Operator 'ids' can't write the value for topic 'out', topic=in partition=0 "
-                        + "offset=0: Ids.ids: the type long[] has no schema");
+                        + "offset=0: Ids.ids: the value has the type long[], which has no schema");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.streams.record.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.ValueException;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.net.URL;
@@ -35,7 +36,7 @@ class WithoutAvroTest {
     @Test
     @SuppressWarnings("unchecked")
     void runs_a_job_with_json_and_names_the_missing_library_for_avro() throws Exception {
-        URL[] ours = {location(StreamsBuilder.class), location(Program.class)};
+        URL[] ours = {location(StreamsBuilder.class), location(ValueException.class), location(Program.class)};
         ClassLoader libraries = new ClassLoader(getClass().getClassLoader()) {
             @Override
             protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {

@@ -6,7 +6,7 @@ import dev.millrace.connector.csv.sink.row.RowPrinter;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.store.local.FileOpener;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;

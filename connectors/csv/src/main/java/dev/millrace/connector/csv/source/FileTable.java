@@ -6,7 +6,7 @@ import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.connector.storage.source.file.FileHead;
 import dev.millrace.connector.storage.store.Location;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package dev.millrace.connector.csv.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.csv.CsvSourceTask;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.TypeNames;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.ValueText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

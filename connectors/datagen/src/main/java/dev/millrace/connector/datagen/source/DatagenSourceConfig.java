@@ -2,7 +2,7 @@ package dev.millrace.connector.datagen.source;
 
 import dev.millrace.connector.datagen.source.description.Description;
 import dev.millrace.connector.datagen.source.description.DescriptionException;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -3,7 +3,7 @@ package dev.millrace.connector.elasticsearch.cluster;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import co.elastic.clients.transport.rest_client.RestClientTransport;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

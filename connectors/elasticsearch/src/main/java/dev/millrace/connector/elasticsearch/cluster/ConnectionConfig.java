@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.cluster;
 
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.confluent;
 
 import dev.millrace.connector.elasticsearch.ElasticsearchSinkConnector;
-import dev.millrace.connector.values.Translation;
+import dev.millrace.connector.support.Translation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

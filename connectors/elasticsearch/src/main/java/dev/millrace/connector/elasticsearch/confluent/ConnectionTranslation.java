@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.confluent;
 
-import dev.millrace.connector.values.ForeignSettings;
+import dev.millrace.connector.support.ForeignSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

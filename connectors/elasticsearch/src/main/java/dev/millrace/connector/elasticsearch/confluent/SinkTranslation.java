@@ -1,8 +1,8 @@
 package dev.millrace.connector.elasticsearch.confluent;
 
 import dev.millrace.connector.elasticsearch.sink.Settings;
-import dev.millrace.connector.values.ForeignSettings;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.ForeignSettings;
+import dev.millrace.connector.support.SettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

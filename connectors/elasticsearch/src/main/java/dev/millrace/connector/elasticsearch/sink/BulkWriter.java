@@ -4,7 +4,7 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

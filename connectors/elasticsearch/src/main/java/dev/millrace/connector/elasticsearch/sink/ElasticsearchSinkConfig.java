@@ -6,7 +6,7 @@ import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues
 import dev.millrace.connector.elasticsearch.sink.document.DocumentJson;
 import dev.millrace.connector.elasticsearch.sink.document.IndexName;
 import dev.millrace.connector.elasticsearch.task.HeapShare;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.sink;
 
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;

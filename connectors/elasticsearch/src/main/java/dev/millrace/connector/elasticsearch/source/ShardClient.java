@@ -10,7 +10,7 @@ import dev.millrace.connector.elasticsearch.source.reading.PageSize;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Searches;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

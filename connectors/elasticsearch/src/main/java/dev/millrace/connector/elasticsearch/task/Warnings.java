@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.task;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 
 /** Converts a value that is not null. Parquet's side is a boolean, a number, or bytes: an array to write, a {@code Binary} when read. */
 @FunctionalInterface

@@ -1,8 +1,9 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -31,7 +32,7 @@ public record DecimalTypes(int variableScale, boolean asText) {
     private static final String AS_TEXT = "parquet.decimal.format=string";
 
     StoredType stored(Schema schema) {
-        boolean isVariable = LogicalType.of(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
+        boolean isVariable = ConnectTypes.logicalType(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
         int scale = isVariable ? variableScale : parameter(schema, Decimal.SCALE_FIELD);
         int declared = isVariable ? 0 : parameter(schema, PRECISION);
         int precision = Math.max(scale, declared <= 0 ? PRECISION_MAX : declared - Math.min(0, scale));
@@ -91,7 +92,7 @@ public record DecimalTypes(int variableScale, boolean asText) {
             return LoadedType.of(
                     schema(type.getPrecision(), type.getScale()), isOptional, value -> load(value, type.getScale()));
         }
-        return LoadedType.ofJava(LogicalType.VARIABLE_SCALE_DECIMAL.builder(), isOptional, value -> {
+        return LoadedType.ofJava(ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL), isOptional, value -> {
             BigDecimal shortest = load(value, type.getScale()).stripTrailingZeros();
             return shortest.setScale(Math.max(0, shortest.scale()));
         });

@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.rows.connect.ConnectValues;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;

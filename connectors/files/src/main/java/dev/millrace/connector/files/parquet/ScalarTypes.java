@@ -1,10 +1,10 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversions;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Schema;
@@ -29,7 +29,7 @@ public final class ScalarTypes {
 
     /** Returns the column for a schema. A nested one becomes JSON text. */
     public static StoredType stored(Schema schema, DecimalTypes decimals) {
-        return switch (ValueType.of(schema)) {
+        return switch (ConnectTypes.valueType(schema)) {
             case BOOLEAN -> new StoredType(PrimitiveTypeName.BOOLEAN, null, Conversions::toBoolean);
             case INT8 ->
                 new StoredType(PrimitiveTypeName.INT32, LogicalTypeAnnotation.intType(8, true), Numbers::toInt8);
@@ -41,7 +41,7 @@ public final class ScalarTypes {
             case FLOAT64 -> new StoredType(PrimitiveTypeName.DOUBLE, null, Numbers::toFloat64);
             case DECIMAL -> decimals.stored(schema);
             case STRING -> TextTypes.text(schema);
-            case TIME_WITH_ZONE, INTERVAL -> TextTypes.text(schema).withHint(LogicalType.of(schema));
+            case TIME_WITH_ZONE, INTERVAL -> TextTypes.text(schema).withHint(ConnectTypes.logicalType(schema));
             case JSON, ARRAY, MAP, STRUCT -> TextTypes.json(schema);
             case UUID -> TextTypes.uuid();
             case BYTES ->
@@ -49,7 +49,8 @@ public final class ScalarTypes {
                         PrimitiveTypeName.BINARY,
                         null,
                         value -> Conversions.toBytes(Objects.requireNonNull(ConnectValues.toJava(schema, value))));
-            case DURATION -> new StoredType(PrimitiveTypeName.INT64, null, LogicalType.of(schema), Numbers::toInt64);
+            case DURATION ->
+                new StoredType(PrimitiveTypeName.INT64, null, ConnectTypes.logicalType(schema), Numbers::toInt64);
             case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP -> TimeTypes.stored(schema);
         };
     }
@@ -72,7 +73,9 @@ public final class ScalarTypes {
         }
         if (hint != null) {
             return LoadedType.ofJava(
-                    hint.builder(), isOptional, value -> value instanceof Binary ? TextTypes.loadText(value) : value);
+                    ConnectTypes.builder(hint),
+                    isOptional,
+                    value -> value instanceof Binary ? TextTypes.loadText(value) : value);
         }
         if (annotation instanceof IntLogicalTypeAnnotation whole) {
             return whole(whole, isOptional);
@@ -111,10 +114,10 @@ public final class ScalarTypes {
             return LoadedType.of(SchemaBuilder.string(), isOptional, TextTypes::loadText);
         }
         if (annotation instanceof JsonLogicalTypeAnnotation) {
-            return LoadedType.of(LogicalType.JSON.builder(), isOptional, TextTypes::loadText);
+            return LoadedType.of(ConnectTypes.builder(LogicalType.JSON), isOptional, TextTypes::loadText);
         }
         if (annotation instanceof UUIDLogicalTypeAnnotation) {
-            return LoadedType.of(LogicalType.UUID.builder(), isOptional, TextTypes::loadUuid);
+            return LoadedType.of(ConnectTypes.builder(LogicalType.UUID), isOptional, TextTypes::loadUuid);
         }
         if (annotation instanceof Float16LogicalTypeAnnotation) {
             return LoadedType.of(

@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.type.LogicalType;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.Unicode;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.Unicode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;

@@ -1,9 +1,10 @@
 package dev.millrace.connector.files.parquet;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Times;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DateLogicalTypeAnnotation;
@@ -33,7 +33,7 @@ public final class TimeTypes {
     private TimeTypes() {}
 
     static StoredType stored(Schema schema) {
-        ValueType type = ValueType.of(schema);
+        ValueType type = ConnectTypes.valueType(schema);
         if (type == ValueType.DATE) {
             return new StoredType(
                     PrimitiveTypeName.INT32,
@@ -47,7 +47,7 @@ public final class TimeTypes {
                     LogicalTypeAnnotation.timeType(false, unit),
                     count(schema, time(unit), Long.MAX_VALUE));
         }
-        Conversion count = count(schema, timestamp(unit), Long.MAX_VALUE);
+        Conversion count = count(schema, timestamp(unit, type == ValueType.TIMESTAMP), Long.MAX_VALUE);
         return new StoredType(
                 PrimitiveTypeName.INT64,
                 LogicalTypeAnnotation.timestampType(type == ValueType.TIMESTAMP, unit),
@@ -60,7 +60,7 @@ public final class TimeTypes {
     private static TimeUnit unit(Schema schema) {
         return switch (schema.type() == Schema.Type.STRING
                 ? 6
-                : Objects.requireNonNull(LogicalType.of(schema)).fractionDigits()) {
+                : Objects.requireNonNull(ConnectTypes.logicalType(schema)).fractionDigits()) {
             case 3 -> TimeUnit.MILLIS;
             case 6 -> TimeUnit.MICROS;
             default -> TimeUnit.NANOS;
@@ -69,7 +69,7 @@ public final class TimeTypes {
 
     /** Debezium's types count as Parquet's do. */
     private static Conversion count(Schema schema, LogicalType counting, long infinity) {
-        Schema counted = counting.builder().build();
+        Schema counted = ConnectTypes.builder(counting).build();
         return value -> {
             Object time = Objects.requireNonNull(ConnectValues.toJava(schema, value));
             if (Times.isInfinite(time)) {
@@ -87,11 +87,11 @@ public final class TimeTypes {
         };
     }
 
-    private static LogicalType timestamp(TimeUnit unit) {
+    private static LogicalType timestamp(TimeUnit unit, boolean isMoment) {
         return switch (unit) {
-            case MILLIS -> LogicalType.TIMESTAMP;
-            case MICROS -> LogicalType.MICRO_TIMESTAMP;
-            case NANOS -> LogicalType.NANO_TIMESTAMP;
+            case MILLIS -> isMoment ? LogicalType.TIMESTAMP : LogicalType.LOCAL_TIMESTAMP;
+            case MICROS -> isMoment ? LogicalType.MICRO_TIMESTAMP : LogicalType.LOCAL_MICRO_TIMESTAMP;
+            case NANOS -> isMoment ? LogicalType.NANO_TIMESTAMP : LogicalType.LOCAL_NANO_TIMESTAMP;
         };
     }
 
@@ -106,13 +106,14 @@ public final class TimeTypes {
         LogicalTypeAnnotation annotation = column.getLogicalTypeAnnotation();
         if (annotation instanceof DateLogicalTypeAnnotation) {
             return LoadedType.ofJava(
-                    (hasInfinity ? LogicalType.DATE : LogicalType.CONNECT_DATE).builder(),
+                    ConnectTypes.builder(hasInfinity ? LogicalType.DATE : LogicalType.CONNECT_DATE),
                     isOptional,
                     TimeTypes::countOrInfinity);
         }
         if (annotation instanceof TimeLogicalTypeAnnotation type) {
             return LoadedType.ofJava(
-                    (type.getUnit() == TimeUnit.MILLIS ? LogicalType.CONNECT_TIME : time(type.getUnit())).builder(),
+                    ConnectTypes.builder(
+                            type.getUnit() == TimeUnit.MILLIS ? LogicalType.CONNECT_TIME : time(type.getUnit())),
                     isOptional,
                     value -> value);
         }
@@ -120,19 +121,19 @@ public final class TimeTypes {
             return loadedTimestamp(type, isOptional, hasInfinity);
         }
         if (annotation instanceof IntervalLogicalTypeAnnotation) {
-            return LoadedType.of(LogicalType.INTERVAL.builder(), isOptional, TimeTypes::interval);
+            return LoadedType.of(ConnectTypes.builder(LogicalType.INTERVAL), isOptional, TimeTypes::interval);
         }
         return column.getPrimitiveTypeName() == PrimitiveTypeName.INT96
-                ? LoadedType.ofJava(LogicalType.ZONED_TIMESTAMP.builder(), isOptional, TimeTypes::int96)
+                ? LoadedType.ofJava(ConnectTypes.builder(LogicalType.ZONED_TIMESTAMP), isOptional, TimeTypes::int96)
                 : null;
     }
 
     private static LoadedType loadedTimestamp(
             TimestampLogicalTypeAnnotation type, boolean isOptional, boolean hasInfinity) {
         boolean isConnects = type.getUnit() == TimeUnit.MILLIS && type.isAdjustedToUTC() && !hasInfinity;
-        SchemaBuilder schema = (isConnects ? LogicalType.CONNECT_TIMESTAMP : timestamp(type.getUnit())).builder();
-        LoadedType general = LoadedType.ofJava(
-                type.isAdjustedToUTC() ? schema : schema.version(1), isOptional, TimeTypes::countOrInfinity);
+        LogicalType counting =
+                isConnects ? LogicalType.CONNECT_TIMESTAMP : timestamp(type.getUnit(), type.isAdjustedToUTC());
+        LoadedType general = LoadedType.ofJava(ConnectTypes.builder(counting), isOptional, TimeTypes::countOrInfinity);
         return new LoadedType(general.schema(), value -> {
             if (isInfinite(value)) {
                 return general.toConnect().of(value);

@@ -1,6 +1,6 @@
 package dev.millrace.connector.files.sink;
 
-import dev.millrace.connector.values.JsonWriter;
+import dev.millrace.rows.connect.JsonWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

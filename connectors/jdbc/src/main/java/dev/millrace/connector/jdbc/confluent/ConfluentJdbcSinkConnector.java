@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.JdbcSinkConnector;
-import dev.millrace.connector.values.Translation;
+import dev.millrace.connector.support.Translation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

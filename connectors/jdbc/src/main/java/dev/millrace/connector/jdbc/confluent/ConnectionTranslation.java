@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.values.ForeignSettings;
+import dev.millrace.connector.support.ForeignSettings;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.sink.Settings;
-import dev.millrace.connector.values.ForeignSettings;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.ForeignSettings;
+import dev.millrace.connector.support.SettingException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
-import dev.millrace.connector.values.ForeignSettings;
+import dev.millrace.connector.support.ForeignSettings;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;

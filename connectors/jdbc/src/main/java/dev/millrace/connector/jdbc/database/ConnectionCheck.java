@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;

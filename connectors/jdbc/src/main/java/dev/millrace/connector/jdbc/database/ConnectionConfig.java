@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.Printable;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;

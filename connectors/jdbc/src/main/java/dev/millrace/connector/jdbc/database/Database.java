@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.values.TypeNames;
+import dev.millrace.rows.connect.TypeNames;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 

@@ -7,7 +7,7 @@ import dev.millrace.connector.jdbc.sink.row.TableNames;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -11,7 +11,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;

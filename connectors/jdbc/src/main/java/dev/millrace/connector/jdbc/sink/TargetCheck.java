@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

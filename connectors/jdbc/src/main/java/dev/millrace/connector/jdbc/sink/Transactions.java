@@ -5,7 +5,7 @@ import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.Printable;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;

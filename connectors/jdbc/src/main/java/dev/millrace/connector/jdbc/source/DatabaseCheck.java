@@ -6,9 +6,9 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
-import dev.millrace.connector.values.NearestName;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.NearestName;
+import dev.millrace.rows.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -130,6 +130,6 @@ public final class DatabaseCheck {
         return new SettingException(
                 setting,
                 Printable.line("no table has a column '" + name + "': did you mean "
-                        + NearestName.of(name, columns).orElse("another") + "?"));
+                        + NearestName.among(name, columns).orElse("another") + "?"));
     }
 }

@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

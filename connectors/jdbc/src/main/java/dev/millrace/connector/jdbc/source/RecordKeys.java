@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.values.KeyColumn;
+import dev.millrace.rows.connect.KeyColumn;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;

@@ -20,7 +20,7 @@ import dev.millrace.connector.jdbc.source.scan.SortedRows;
 import dev.millrace.connector.jdbc.source.scan.TimestampWatermark;
 import dev.millrace.connector.jdbc.source.scan.TransactionBarrier;
 import dev.millrace.connector.jdbc.source.scan.Watermark;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

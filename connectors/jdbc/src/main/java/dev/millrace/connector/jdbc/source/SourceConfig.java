@@ -11,7 +11,7 @@ import dev.millrace.connector.jdbc.source.row.TimestampGranularity;
 import dev.millrace.connector.jdbc.source.row.TypeMapping;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.values.NearestName;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.NearestName;
+import dev.millrace.rows.Printable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -153,7 +153,7 @@ final class TableFilter {
                 throw new SettingException(
                         SourceSettings.PATTERNS,
                         Printable.line("no table matches '" + name + "'"
-                                + NearestName.of(name, known)
+                                + NearestName.among(name, known)
                                         .map(nearest -> ": did you mean " + nearest + "?")
                                         .orElse(", and the database has none; check its URL")));
             }

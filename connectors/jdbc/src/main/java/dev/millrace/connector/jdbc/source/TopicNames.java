@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.Printable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

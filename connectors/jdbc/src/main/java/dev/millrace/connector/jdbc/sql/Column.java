@@ -1,7 +1,8 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Decimal;
@@ -28,17 +29,17 @@ public record Column(String name, Schema type, boolean key) {
     }
 
     ValueType valueType() {
-        return ValueType.of(type);
+        return ConnectTypes.valueType(type);
     }
 
     /** Returns whether a timestamp comes as text with its zone. */
     boolean isZoned() {
-        return LogicalType.of(type) == LogicalType.ZONED_TIMESTAMP;
+        return ConnectTypes.logicalType(type) == LogicalType.ZONED_TIMESTAMP;
     }
 
     /** Returns whether later decimals may have any number of digits before and after the point. */
     boolean hasAnyScale() {
-        return LogicalType.of(type) == LogicalType.VARIABLE_SCALE_DECIMAL
+        return ConnectTypes.logicalType(type) == LogicalType.VARIABLE_SCALE_DECIMAL
                 || (declaredPrecision() == 0 && scale() >= UNDECLARED_SCALE);
     }
 

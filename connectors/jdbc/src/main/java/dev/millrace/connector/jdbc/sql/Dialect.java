@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Times;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

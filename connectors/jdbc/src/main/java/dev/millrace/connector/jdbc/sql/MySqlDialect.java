@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -3,10 +3,11 @@ package dev.millrace.connector.jdbc.sql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.Unicode;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Unicode;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -71,7 +72,8 @@ final class PostgresTypes implements SqlTypes {
             case TIME -> "TIME";
             case TIME_WITH_ZONE -> "TIME WITH TIME ZONE";
             case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
-            case DURATION -> LogicalType.of(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : "BIGINT";
+            case DURATION ->
+                ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : "BIGINT";
             case JSON, ARRAY, MAP, STRUCT -> "JSONB";
         };
     }

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

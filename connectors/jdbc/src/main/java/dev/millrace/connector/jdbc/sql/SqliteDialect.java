@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.File;
 import java.sql.SQLException;
 import java.time.ZoneId;

@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.Unicode;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Unicode;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;

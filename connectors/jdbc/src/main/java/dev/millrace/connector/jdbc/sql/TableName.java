@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import dev.millrace.connector.social.source.mastodon.MastodonFeed;
 import dev.millrace.connector.social.source.mastodon.Timeline;
 import dev.millrace.connector.social.source.x.StreamRules;
 import dev.millrace.connector.social.source.x.XFeed;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.storage.sink;
 
-import dev.millrace.connector.values.TopicIds;
+import dev.millrace.connector.support.TopicIds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

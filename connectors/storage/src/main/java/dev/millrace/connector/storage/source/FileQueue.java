@@ -11,7 +11,7 @@ import dev.millrace.connector.storage.store.FileId;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;

@@ -4,7 +4,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.FileLook;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

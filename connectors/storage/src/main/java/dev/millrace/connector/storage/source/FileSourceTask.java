@@ -5,7 +5,7 @@ import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.values.Contact;
+import dev.millrace.connector.support.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;

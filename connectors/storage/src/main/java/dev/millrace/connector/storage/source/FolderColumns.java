@@ -4,7 +4,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

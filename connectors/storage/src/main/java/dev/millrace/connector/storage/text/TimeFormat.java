@@ -1,7 +1,7 @@
 package dev.millrace.connector.storage.text;
 
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Times;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;

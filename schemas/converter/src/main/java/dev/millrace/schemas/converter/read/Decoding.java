@@ -1,20 +1,25 @@
 package dev.millrace.schemas.converter.read;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.type.ValueReader;
+import dev.millrace.rows.avro.AvroDecoder;
+import java.util.function.Function;
 import org.apache.kafka.connect.data.Schema;
-import org.jspecify.annotations.Nullable;
 
-/** The Connect schema of an Avro type, and the reader of its values. */
-record Decoding(Schema schema, ValueReader reader) {
+/**
+ * The Connect schema of an Avro type, and the decoder of its values.
+ *
+ * @param decoders returns the decoder for the final schema, which a struct needs with its field's optionality and default
+ */
+record Decoding(Schema schema, Function<Schema, AvroDecoder> decoders) {
 
-    @Nullable
-    Object read(Input in) throws ValueException {
-        return reader.read(in, schema);
+    static Decoding of(Schema schema, AvroDecoder decoder) {
+        return new Decoding(schema, own -> decoder);
+    }
+
+    AvroDecoder decoder() {
+        return decoders.apply(schema);
     }
 
     Decoding with(Schema changed) {
-        return new Decoding(changed, reader);
+        return new Decoding(changed, decoders);
     }
 }

@@ -1,11 +1,11 @@
 package dev.millrace.schemas.converter.read;
 
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.value.Numbers;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
-import dev.millrace.schemas.converter.type.Props;
 import java.util.Base64;
 import java.util.Map;
 import org.apache.avro.AvroRuntimeException;
@@ -58,7 +58,8 @@ final class Defaults {
     }
 
     private static Decoding with(Decoding decoding, byte[] encoded) throws ValueException {
-        return decoding.with(ConnectSchemas.withDefault(decoding.schema(), decoding.read(new Input(encoded, 0))));
+        return decoding.with(
+                ConnectSchemas.withDefault(decoding.schema(), decoding.decoder().read(new BinaryInput(encoded, 0))));
     }
 
     /** Confluent's converter writes NaN and the infinities as text. */

@@ -1,24 +1,26 @@
 package dev.millrace.schemas.converter.read;
 
-import dev.millrace.connector.values.FieldSetter;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.type.Anything;
-import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.avro.AvroPrimitive;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.Props;
 import dev.millrace.schemas.converter.type.Scalar;
-import dev.millrace.schemas.converter.type.ValueReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
@@ -38,7 +40,12 @@ final class Readers {
 
     /** Connect has no type for null alone. */
     private static final Decoding NULL =
-            new Decoding(org.apache.kafka.connect.data.Schema.OPTIONAL_STRING_SCHEMA, (in, schema) -> null);
+            Decoding.of(org.apache.kafka.connect.data.Schema.OPTIONAL_STRING_SCHEMA, AvroPrimitive.NULL);
+
+    private static final AvroDecoder UNUSED_BRANCH = in -> {
+        throw new ValueException("has a type that its schema keeps only for older versions: write the record with"
+                + " its own schema, or remove the field's property " + Props.USED_BRANCHES);
+    };
 
     /** A record whose fields are being compiled. It gets its decoding when it is complete. */
     private record Enclosing(int depth, AtomicReference<Decoding> decoding) {}
@@ -66,8 +73,8 @@ final class Readers {
         if (outer != null) {
             return recursion(outer.decoding(), depth - outer.depth() + 1);
         }
-        if (++depth > Input.DEPTH_MAX) {
-            throw Input.tooDeep();
+        if (++depth > BinaryInput.DEPTH_MAX) {
+            throw BinaryInput.tooDeep(BinaryInput.DEPTH_MAX);
         }
         Decoding decoding =
                 switch (type.getType()) {
@@ -82,7 +89,7 @@ final class Readers {
     }
 
     private static Decoding scalar(Scalar scalar) {
-        return new Decoding(scalar.schema(), scalar.reader());
+        return new Decoding(scalar.schema(), scalar::decoder);
     }
 
     private Decoding record(Schema type) throws ValueException {
@@ -108,9 +115,13 @@ final class Readers {
         }
         enclosing.remove(type.getFullName());
         var schema = ConnectSchemas.withParameters(struct(ConnectSchemas.name(type), fields), docs);
-        Decoding decoding =
-                new Decoding(ConnectSchemas.described(schema, type), new StructReader(schema, fields.values()));
-        self.set(decoding);
+        List<String> names = List.copyOf(fields.keySet());
+        List<AvroDecoder> decoders =
+                fields.values().stream().map(Decoding::decoder).toList();
+        Decoding decoding = new Decoding(
+                ConnectSchemas.described(schema, type),
+                own -> AvroDecoders.row(names, decoders, new StructBuilder(own)));
+        self.set(Decoding.of(decoding.schema(), decoding.decoder()));
         return decoding;
     }
 
@@ -136,29 +147,20 @@ final class Readers {
 
     /** A record within itself becomes JSON, since sinks and transforms would follow a cyclic schema without end. */
     private static Decoding recursion(AtomicReference<Decoding> record, int levels) {
-        return new Decoding(LogicalType.JSON.builder().build(), (in, schema) -> {
+        return Decoding.of(ConnectTypes.builder(LogicalType.JSON).build(), AvroDecoders.nested(levels, in -> {
             Decoding decoding = record.get();
             if (decoding == null) {
                 throw new ValueException("has a default that holds its own record");
             }
-            in.descend(levels);
-            Object value = decoding.read(in);
-            in.ascend(levels);
-            return JSON.text(decoding.schema(), value);
-        });
+            return JSON.text(decoding.schema(), decoding.decoder().read(in));
+        }));
     }
 
     private Decoding array(Schema type) throws ValueException {
         Decoding element = used(type.getElementType(), type);
-        return new Decoding(ConnectSchemas.described(SchemaBuilder.array(element.schema()), type), (in, schema) -> {
-            List<@Nullable Object> list = new ArrayList<>();
-            for (int count = in.readBlockCount(); count > 0; count = in.readBlockCount()) {
-                for (int i = 0; i < count; i++) {
-                    list.add(element.read(in));
-                }
-            }
-            return list;
-        });
+        return Decoding.of(
+                ConnectSchemas.described(SchemaBuilder.array(element.schema()), type),
+                AvroDecoders.list(element.decoder(), ArrayList::new));
     }
 
     private Decoding mapKey(Schema map) throws ValueException {
@@ -181,15 +183,9 @@ final class Readers {
 
     private static Decoding map(Schema type, Decoding key, Decoding value) {
         var derived = SchemaBuilder.map(key.schema(), value.schema());
-        return new Decoding(ConnectSchemas.described(derived, type), (in, schema) -> {
-            Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-            for (int count = in.readBlockCount(); count > 0; count = in.readBlockCount()) {
-                for (int i = 0; i < count; i++) {
-                    Anything.putNew(map, key.read(in), value.read(in));
-                }
-            }
-            return map;
-        });
+        return Decoding.of(
+                ConnectSchemas.described(derived, type),
+                AvroDecoders.map(key.decoder(), value.decoder(), LinkedHashMap::new));
     }
 
     /** Compiles a union whose records have only the {@code used} branches. */
@@ -202,14 +198,10 @@ final class Readers {
             return unionStruct(branches, members, isOptional);
         }
         Decoding member = members.isEmpty() ? NULL : of(members.get(0));
-        ValueReader reader = member.reader();
-        int memberIndex = members.isEmpty() ? -1 : branches.indexOf(members.get(0));
-        int nullIndex = isOptional ? AvroTypes.nullIndex(branches) : -1;
-        int count = branches.size();
-        return new Decoding(ConnectSchemas.optional(member.schema(), isOptional), (in, schema) -> {
-            int index = in.readIndex(count);
-            return index == memberIndex ? reader.read(in, schema) : nothing(index == nullIndex);
-        });
+        return new Decoding(
+                ConnectSchemas.optional(member.schema(), isOptional),
+                own -> union(
+                        branches, members, isOptional, slot -> member.decoders().apply(own)));
     }
 
     private Decoding unionStruct(List<Schema> branches, List<Schema> members, boolean isOptional)
@@ -223,27 +215,27 @@ final class Readers {
             var schema = ConnectSchemas.withDefault(ConnectSchemas.optional(decoding.schema(), true), null);
             fields.put(hasFullNames ? member.getFullName() : member.getName(), decoding.with(schema));
         }
-        List<Decoding> decodings = List.copyOf(fields.values());
-        ConnectSchema struct = struct(Props.UNION, fields);
-        FieldSetter[] setters = FieldSetter.of(struct.fields());
-        int[] slotOfBranch = branches.stream().mapToInt(members::indexOf).toArray();
-        return new Decoding(ConnectSchemas.optional(struct, isOptional), (in, schema) -> {
-            int index = in.readIndex(slotOfBranch.length);
-            int slot = slotOfBranch[index];
-            if (slot < 0) {
-                return nothing(isOptional && branches.get(index).getType() == Schema.Type.NULL);
-            }
-            Struct union = new Struct(schema);
-            setters[slot].setUnchecked(union, decodings.get(slot).read(in));
-            return union;
+        List<AvroDecoder> decoders =
+                fields.values().stream().map(Decoding::decoder).toList();
+        return new Decoding(ConnectSchemas.optional(struct(Props.UNION, fields), isOptional), own -> {
+            StructBuilder structs = new StructBuilder(own);
+            return union(branches, members, isOptional, slot -> in -> {
+                Struct union = structs.begin();
+                structs.set(union, slot, decoders.get(slot).read(in));
+                return union;
+            });
         });
     }
 
-    private static @Nullable Object nothing(boolean isNull) throws ValueException {
-        if (!isNull) {
-            throw new ValueException("has a type that its schema keeps only for older versions: write the record with"
-                    + " its own schema, or remove the field's property " + Props.USED_BRANCHES);
+    /** @param member returns the decoder for a position among the members */
+    private static AvroDecoder union(
+            List<Schema> branches, List<Schema> members, boolean isOptional, IntFunction<AvroDecoder> member) {
+        List<AvroDecoder> decoders = new ArrayList<>();
+        for (Schema branch : branches) {
+            int slot = members.indexOf(branch);
+            boolean isNull = isOptional && branch.getType() == Schema.Type.NULL;
+            decoders.add(slot >= 0 ? member.apply(slot) : isNull ? AvroPrimitive.NULL : UNUSED_BRANCH);
         }
-        return null;
+        return AvroDecoders.union(decoders);
     }
 }

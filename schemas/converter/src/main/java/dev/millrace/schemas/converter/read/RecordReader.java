@@ -1,10 +1,9 @@
 package dev.millrace.schemas.converter.read;
 
-import static org.apache.avro.Schema.Type.BYTES;
-
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.schemas.converter.type.Anything;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import org.apache.kafka.connect.data.Schema;
@@ -14,16 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the keys or values of one Avro schema. All of them get the same Connect schema object. Immutable. */
 public final class RecordReader {
 
-    @FunctionalInterface
-    private interface Payload {
-        @Nullable
-        Object read(Input in) throws ValueException;
-    }
-
     private final @Nullable Schema schema;
-    private final Payload payload;
+    private final AvroDecoder payload;
 
-    private RecordReader(@Nullable Schema schema, Payload payload) {
+    private RecordReader(@Nullable Schema schema, AvroDecoder payload) {
         this.schema = schema;
         this.payload = payload;
     }
@@ -31,11 +24,10 @@ public final class RecordReader {
     public static RecordReader of(org.apache.avro.Schema avro, MappingOptions options) throws ValueException {
         Anything anything = Anything.of(avro);
         if (anything != null) {
-            return new RecordReader(null, anything::read);
+            return new RecordReader(null, AvroDecoders.payload(avro, anything::read));
         }
         Decoding decoding = new Readers(options).of(avro);
-        return new RecordReader(
-                decoding.schema(), avro.getType() == BYTES ? in -> decoding.read(withLength(in)) : decoding::read);
+        return new RecordReader(decoding.schema(), AvroDecoders.payload(avro, decoding.decoder()));
     }
 
     /** Returns the schema of the values; null if they have none. */
@@ -45,16 +37,6 @@ public final class RecordReader {
 
     /** Reads the bytes from an offset to their end. */
     public SchemaAndValue read(byte[] bytes, int offset) throws ValueException {
-        Input in = new Input(bytes, offset);
-        Object value = payload.read(in);
-        in.requireEnd();
-        return new SchemaAndValue(schema, value);
-    }
-
-    /** The wire format has no length before a payload of the type {@code bytes}. */
-    private static Input withLength(Input in) throws ValueException {
-        Output out = new Output();
-        out.writeBytes(in.readFixed(in.remaining()));
-        return new Input(out.finish(), 0);
+        return new SchemaAndValue(schema, payload.read(new BinaryInput(bytes, offset)));
     }
 }

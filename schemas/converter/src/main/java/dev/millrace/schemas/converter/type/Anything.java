@@ -1,10 +1,17 @@
 package dev.millrace.schemas.converter.type;
 
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.binary.Output;
+import static dev.millrace.rows.value.Casts.as;
+
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.avro.AvroEncoders;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.value.Conversions;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -59,6 +66,8 @@ public final class Anything {
 
     private final List<Kind> kinds;
     private final Schema schema;
+    private final AvroDecoder lists = AvroDecoders.list(this::read, ArrayList::new);
+    private final AvroDecoder maps = AvroDecoders.map(this::read, this::read, LinkedHashMap::new);
 
     private Anything(List<Kind> kinds) {
         this.kinds = kinds;
@@ -79,17 +88,17 @@ public final class Anything {
         return schema;
     }
 
-    public void write(@Nullable Object value, Output out) throws ValueException {
+    public void write(@Nullable Object value, BinaryOutput out) throws ValueException {
         write(value, out, 0);
     }
 
-    public @Nullable Object read(Input in) throws ValueException {
+    public @Nullable Object read(BinaryInput in) throws ValueException {
         in.descend(1);
         Object value = null;
         for (Kind kind : kinds) {
             if (in.readIndex(2) == 1) {
                 if (value != null) {
-                    throw Input.damaged("a value without a schema has two types");
+                    throw BinaryInput.damaged("a value without a schema has two types");
                 }
                 value = read(kind, in);
             }
@@ -98,55 +107,25 @@ public final class Anything {
         return value;
     }
 
-    private Object read(Kind kind, Input in) throws ValueException {
+    private Object read(Kind kind, BinaryInput in) throws ValueException {
         return switch (kind) {
             case BOOLEAN -> Boolean.valueOf(in.readBoolean());
-            case BYTES -> in.readFixed(in.readLength());
+            case BYTES -> in.readBytes();
             case DOUBLE -> Double.valueOf(in.readDouble());
             case FLOAT -> Float.valueOf(in.readFloat());
             case INT -> Integer.valueOf(in.readInt());
             case LONG -> Long.valueOf(in.readLong());
             case STRING -> in.readString();
-            case ARRAY -> readList(in);
-            case MAP -> readMap(in);
+            case ARRAY -> as(List.class, lists.read(in));
+            case MAP -> as(Map.class, maps.read(in));
             case DECIMAL -> Numbers.toDecimal(in.readString());
             case TIMESTAMP -> new Date(in.readLong());
         };
     }
 
-    private List<@Nullable Object> readList(Input in) throws ValueException {
-        List<@Nullable Object> list = new ArrayList<>();
-        for (int count = in.readBlockCount(); count > 0; count = in.readBlockCount()) {
-            for (int i = 0; i < count; i++) {
-                list.add(read(in));
-            }
-        }
-        return list;
-    }
-
-    private Map<@Nullable Object, @Nullable Object> readMap(Input in) throws ValueException {
-        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-        for (int count = in.readBlockCount(); count > 0; count = in.readBlockCount()) {
-            for (int i = 0; i < count; i++) {
-                putNew(map, read(in), read(in));
-            }
-        }
-        return map;
-    }
-
-    /** Adds an entry that was read. A second value for a key would replace the first without a word. */
-    public static void putNew(Map<@Nullable Object, @Nullable Object> map, @Nullable Object key, @Nullable Object value)
-            throws ValueException {
-        int size = map.size();
-        map.put(key, value);
-        if (map.size() == size) {
-            throw new ValueException("is a map that has a key twice");
-        }
-    }
-
-    private void write(@Nullable Object value, Output out, int depth) throws ValueException {
-        if (depth >= Input.DEPTH_MAX) {
-            throw Input.tooDeep();
+    private void write(@Nullable Object value, BinaryOutput out, int depth) throws ValueException {
+        if (depth >= BinaryInput.DEPTH_MAX) {
+            throw BinaryInput.tooDeep(BinaryInput.DEPTH_MAX);
         }
         Kind own = value == null ? null : kind(value);
         for (Kind kind : kinds) {
@@ -157,7 +136,7 @@ public final class Anything {
         }
     }
 
-    private void write(Kind kind, Object value, Output out, int depth) throws ValueException {
+    private void write(Kind kind, Object value, BinaryOutput out, int depth) throws ValueException {
         switch (kind) {
             case BOOLEAN -> out.writeBoolean((Boolean) value);
             case BYTES -> out.writeBytes(Conversions.toBytes(value));
@@ -167,24 +146,13 @@ public final class Anything {
             case STRING -> out.writeString((String) value);
             case DECIMAL -> out.writeString(Numbers.toDecimal(value).toString());
             case TIMESTAMP -> out.writeLong(((Date) value).getTime());
-            case ARRAY -> {
-                Collection<?> list = (Collection<?>) value;
-                out.beginItems(list.size());
-                for (Object element : list) {
-                    write(element, out, depth);
-                }
-                out.endItems();
-            }
-            case MAP -> {
-                Map<?, ?> map = (Map<?, ?>) value;
-                out.beginItems(map.size());
-                for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    write(entry.getKey(), out, depth);
-                    write(entry.getValue(), out, depth);
-                }
-                out.endItems();
-            }
+            case ARRAY -> AvroEncoders.list(parts(depth)).write(value, out);
+            case MAP -> AvroEncoders.map(parts(depth), parts(depth)).write(value, out);
         }
+    }
+
+    private AvroEncoder parts(int depth) {
+        return (part, out) -> write(part, out, depth);
     }
 
     private Kind kind(Object value) throws ValueException {

@@ -1,8 +1,9 @@
 package dev.millrace.schemas.converter.type;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.connect.ConnectTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -66,7 +67,7 @@ public final class ConnectSchemas {
     public static Schema described(Schema derived, org.apache.avro.Schema avro) {
         String carriedName = avro.getProp(Props.NAME);
         boolean keepsLogicalType =
-                LogicalType.of(derived) != null && !derived.name().equals(carriedName);
+                ConnectTypes.logicalType(derived) != null && !derived.name().equals(carriedName);
         Integer carriedVersion = avro.getObjectProp(Props.VERSION) instanceof Integer version ? version : null;
         Map<String, String> parameters = carriedParameters(avro);
         if (parameters.isEmpty()) {
@@ -139,8 +140,8 @@ public final class ConnectSchemas {
 
     /** A builder can hold itself. */
     private static void requireDepth(int depth) throws ValueException {
-        if (depth >= Input.DEPTH_MAX) {
-            throw Input.tooDeep();
+        if (depth >= BinaryInput.DEPTH_MAX) {
+            throw BinaryInput.tooDeep(BinaryInput.DEPTH_MAX);
         }
     }
 

@@ -1,36 +1,23 @@
 package dev.millrace.schemas.converter.type;
 
-import static dev.millrace.schemas.converter.type.ValueWriter.as;
-import static org.apache.avro.Schema.Type.ENUM;
-import static org.apache.avro.Schema.Type.FIXED;
+import static dev.millrace.rows.value.Casts.as;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.List;
-import java.util.Locale;
-import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.avro.AvroPrimitive;
+import dev.millrace.rows.avro.AvroScalar;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.avro.StandardType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.connect.data.Struct;
 
-/** An Avro type without parts: its Connect schema, its reading and its writing. */
-public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
-
-    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern DURATION_TEXT = Pattern.compile("P(\\d{1,10})M(\\d{1,10})DT(\\d{1,7})\\.(\\d{3})S");
-
-    /** Returns whether a type is none of null, record, array, map and union. */
-    public static boolean isScalar(org.apache.avro.Schema avro) {
-        return switch (avro.getType()) {
-            case NULL, RECORD, ARRAY, MAP, UNION -> false;
-            default -> true;
-        };
-    }
+/** An Avro type without parts, with its Connect schema. */
+public record Scalar(Schema schema, AvroScalar codec) {
 
     public static Scalar of(org.apache.avro.Schema avro) throws ValueException {
         return of(avro, ConnectSchemas.described(derived(avro), avro));
@@ -38,38 +25,47 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
 
     /** Returns the scalar for an Avro type and a Connect schema of the same type. */
     public static Scalar of(org.apache.avro.Schema avro, Schema schema) throws ValueException {
-        LogicalType logical = LogicalType.of(schema);
+        LogicalType logical = ConnectTypes.logicalType(schema);
         if (logical == LogicalType.CONNECT_DECIMAL) {
             return Decimals.scaled(avro, schema);
         }
-        if (logical == LogicalType.VARIABLE_SCALE_DECIMAL) {
-            return Decimals.big(schema);
-        }
-        if (logical == LogicalType.CONNECT_DATE) {
-            return primitive(schema, Primitive.DATE);
-        }
-        if (logical == LogicalType.CONNECT_TIME) {
-            return primitive(schema, Primitive.TIME);
-        }
-        if (logical == LogicalType.CONNECT_TIMESTAMP) {
-            return primitive(schema, Primitive.TIMESTAMP);
-        }
-        if (avro.getType() == ENUM) {
-            return symbol(avro, schema);
-        }
-        if (avro.getType() != FIXED) {
-            return primitive(schema, Primitive.valueOf(schema.type().name()));
-        }
-        if (schema.type() == Schema.Type.BYTES) {
-            return fixed(avro.getFixedSize(), schema);
-        }
-        return StandardType.of(avro) == StandardType.DURATION ? duration(schema) : uuid(schema);
+        boolean isDate = logical == LogicalType.CONNECT_DATE
+                || logical == LogicalType.CONNECT_TIME
+                || logical == LogicalType.CONNECT_TIMESTAMP;
+        boolean isNarrow = schema.type() == Schema.Type.INT8 || schema.type() == Schema.Type.INT16;
+        return new Scalar(
+                schema,
+                isDate || isNarrow
+                        ? AvroScalar.of(AvroPrimitive.of(ConnectTypes.valueType(schema)))
+                        : AvroScalar.of(avro));
+    }
+
+    /** @param own this schema, with the optionality and the default of its field */
+    public AvroDecoder decoder(Schema own) {
+        return isStruct() ? in -> ConnectValues.toConnect(own, codec.decoder().read(in)) : codec.decoder();
+    }
+
+    public AvroEncoder encoder() {
+        return isStruct()
+                ? (value, out) -> codec.encoder().write(ConnectValues.toJava(schema, as(Struct.class, value)), out)
+                : codec.encoder();
+    }
+
+    /** Connect holds a decimal with a variable scale in a struct. */
+    private boolean isStruct() {
+        return schema.type() == Schema.Type.STRUCT;
     }
 
     private static Schema derived(org.apache.avro.Schema avro) throws ValueException {
         StandardType standard = StandardType.of(avro);
+        if (standard == StandardType.DECIMAL) {
+            return Decimals.builder(avro);
+        }
+        if (standard == StandardType.FIXED_DECIMAL) {
+            return sized(Decimals.builder(avro), avro);
+        }
         if (standard != null) {
-            return standard.schema();
+            return ConnectTypes.builder(standard.logicalType());
         }
         return switch (avro.getType()) {
             case BOOLEAN -> Schema.BOOLEAN_SCHEMA;
@@ -84,14 +80,14 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
             case DOUBLE -> Schema.FLOAT64_SCHEMA;
             case STRING -> Schema.STRING_SCHEMA;
             case ENUM -> enumeration(avro);
-            case BYTES -> Decimals.isDecimal(avro) ? Decimals.builder(avro) : Schema.BYTES_SCHEMA;
-            case FIXED ->
-                (Decimals.isDecimal(avro)
-                                ? Decimals.builder(avro)
-                                : SchemaBuilder.bytes().name(ConnectSchemas.name(avro)))
-                        .parameter(Props.FIXED_SIZE, String.valueOf(avro.getFixedSize()));
+            case BYTES -> Schema.BYTES_SCHEMA;
+            case FIXED -> sized(SchemaBuilder.bytes().name(ConnectSchemas.name(avro)), avro);
             default -> throw new IllegalArgumentException(avro.getType() + " is no scalar");
         };
+    }
+
+    private static Schema sized(SchemaBuilder schema, org.apache.avro.Schema fixed) {
+        return schema.parameter(Props.FIXED_SIZE, String.valueOf(fixed.getFixedSize()));
     }
 
     private static Schema enumeration(org.apache.avro.Schema avro) {
@@ -105,74 +101,5 @@ public record Scalar(Schema schema, ValueReader reader, ValueWriter writer) {
         schema.parameter(Props.ENUM, avro.getFullName());
         avro.getEnumSymbols().forEach(symbol -> schema.parameter(Props.ENUM + "." + symbol, symbol));
         return schema;
-    }
-
-    private static Scalar primitive(Schema schema, Primitive primitive) {
-        return new Scalar(schema, primitive, primitive);
-    }
-
-    private static Scalar symbol(org.apache.avro.Schema avro, Schema schema) {
-        List<String> symbols = List.copyOf(avro.getEnumSymbols());
-        return new Scalar(schema, (in, own) -> symbols.get(in.readIndex(symbols.size())), (value, out) -> {
-            String symbol = as(String.class, value);
-            if (!avro.hasEnumSymbol(symbol)) {
-                throw new ValueException("is no symbol of the enum " + avro.getFullName());
-            }
-            out.writeLong(avro.getEnumOrdinal(symbol));
-        });
-    }
-
-    private static Scalar fixed(int size, Schema schema) {
-        return new Scalar(schema, (in, own) -> in.readFixed(size), (value, out) -> {
-            byte[] bytes = Primitive.bytes(value);
-            if (bytes.length != size) {
-                throw new ValueException("has " + bytes.length + " bytes, and its schema requires " + size);
-            }
-            out.writeFixed(bytes);
-        });
-    }
-
-    private static Scalar uuid(Schema schema) {
-        ValueReader reader = (in, own) -> {
-            ByteBuffer bytes = ByteBuffer.wrap(in.readFixed(StandardType.UUID_BYTES));
-            return new UUID(bytes.getLong(), bytes.getLong()).toString();
-        };
-        return new Scalar(schema, reader, (value, out) -> {
-            UUID uuid = UUID.fromString(matched(UUID_TEXT, value, "UUID").group());
-            out.writeFixed(ByteBuffer.allocate(StandardType.UUID_BYTES)
-                    .putLong(uuid.getMostSignificantBits())
-                    .putLong(uuid.getLeastSignificantBits())
-                    .array());
-        });
-    }
-
-    private static Scalar duration(Schema schema) {
-        return new Scalar(schema, (in, own) -> readDuration(in), (value, out) -> {
-            Matcher parts = matched(DURATION_TEXT, value, "duration as P1M2DT3.000S");
-            ByteBuffer bytes = ByteBuffer.allocate(StandardType.DURATION_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-            for (String digits : List.of(parts.group(1), parts.group(2), parts.group(3) + parts.group(4))) {
-                long count = Long.parseLong(digits);
-                if (count >>> Integer.SIZE != 0) {
-                    throw new ValueException("is beyond the range of durations");
-                }
-                bytes.putInt((int) count);
-            }
-            out.writeFixed(bytes.array());
-        });
-    }
-
-    private static String readDuration(Input in) throws ValueException {
-        long months = in.readLittleEndian(Integer.BYTES);
-        long days = in.readLittleEndian(Integer.BYTES);
-        long ms = in.readLittleEndian(Integer.BYTES);
-        return String.format(Locale.ROOT, "P%dM%dDT%d.%03dS", months, days, ms / 1000, ms % 1000);
-    }
-
-    private static Matcher matched(Pattern form, @Nullable Object value, String wanted) throws ValueException {
-        Matcher parts = form.matcher(as(String.class, value));
-        if (!parts.matches()) {
-            throw new ValueException("is no " + wanted);
-        }
-        return parts;
     }
 }

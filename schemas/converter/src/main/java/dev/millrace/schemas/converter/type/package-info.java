@@ -1,2 +1,2 @@
-/** The mapping that reading and writing share: names, properties, scalars, and values without a schema. */
+/** The mapping that reading and writing share: schemas, scalars, and values without a schema. */
 package dev.millrace.schemas.converter.type;

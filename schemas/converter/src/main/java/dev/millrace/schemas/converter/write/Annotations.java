@@ -1,12 +1,13 @@
 package dev.millrace.schemas.converter.write;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.avro.StandardType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.Decimals;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.Props;
-import dev.millrace.schemas.converter.type.StandardType;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class Annotations {
             throws ValueException {
         Map<String, Object> properties = new LinkedHashMap<>();
         Map<String, String> parameters = new LinkedHashMap<>(ConnectSchemas.parameters(schema));
-        boolean isDecimal = LogicalType.of(schema) == LogicalType.CONNECT_DECIMAL;
+        boolean isDecimal = ConnectTypes.logicalType(schema) == LogicalType.CONNECT_DECIMAL;
         if (isDecimal) {
             int scale = Decimals.scale(schema);
             properties.put(Props.SCALE, Math.max(0, scale));
@@ -85,9 +86,7 @@ final class Annotations {
             properties.put(Props.NAME, schema.name());
         }
         putIfPresent(
-                properties,
-                Props.LOGICAL_TYPE,
-                isDecimal ? Props.DECIMAL : StandardType.nameFor(schema, type.getType()));
+                properties, Props.LOGICAL_TYPE, StandardType.nameFor(ConnectTypes.logicalType(schema), type.getType()));
         parameters.forEach((name, value) -> {
             if (name.startsWith(Props.SHARED_PREFIX)) {
                 putIfPresent(properties, name, value);

@@ -2,7 +2,7 @@ package dev.millrace.schemas.converter.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.net.URLEncoder;
 import java.text.Normalizer;
 import java.util.Arrays;

@@ -11,13 +11,13 @@ import static org.apache.avro.Schema.Type.LONG;
 import static org.apache.avro.Schema.Type.NULL;
 import static org.apache.avro.Schema.Type.STRING;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.value.Unicode;
 import dev.millrace.schemas.converter.type.Anything;
-import dev.millrace.schemas.converter.type.AvroTypes;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.Props;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ public final class AvroSchemas {
         }
         try {
             org.apache.avro.Schema avro = new AvroSchemas(options, wide).type(schema, null);
-            Output.requireUnicode(avro.toString());
+            Unicode.require(avro.toString());
             return avro;
         } catch (AvroRuntimeException | IllegalArgumentException e) {
             throw new ValueException("has a schema that Avro can't hold: " + e.getMessage());

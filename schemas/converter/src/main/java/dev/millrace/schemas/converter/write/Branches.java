@@ -3,11 +3,13 @@ package dev.millrace.schemas.converter.write;
 import static org.apache.avro.Schema.Type.MAP;
 import static org.apache.avro.Schema.Type.RECORD;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueType;
-import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroScalar;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
-import dev.millrace.schemas.converter.type.Props;
 import dev.millrace.schemas.converter.type.Scalar;
 import java.util.EnumSet;
 import java.util.List;
@@ -52,7 +54,7 @@ final class Branches {
     }
 
     private static Fit fit(Schema schema, org.apache.avro.Schema member) throws ValueException {
-        if (!Scalar.isScalar(member)) {
+        if (!AvroScalar.isScalar(member)) {
             if (schema.type() != container(member)) {
                 return Fit.OTHER_TYPE;
             }
@@ -62,8 +64,8 @@ final class Branches {
                     : Fit.SAME_TYPE;
         }
         Schema target = Scalar.of(member).schema();
-        ValueType own = ValueType.of(schema);
-        ValueType wanted = ValueType.of(target);
+        ValueType own = ConnectTypes.valueType(schema);
+        ValueType wanted = ConnectTypes.valueType(target);
         if (own == wanted) {
             return Objects.equals(schema.name(), target.name()) ? Fit.SAME_NAME : Fit.SAME_TYPE;
         }

@@ -1,7 +1,7 @@
 package dev.millrace.schemas.converter.write;
 
-import dev.millrace.connector.values.Printable;
-import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.avro.AvroTypes;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.avro.Schema;

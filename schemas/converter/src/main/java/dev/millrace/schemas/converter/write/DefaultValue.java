@@ -2,9 +2,9 @@ package dev.millrace.schemas.converter.write;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Input;
-import dev.millrace.schemas.converter.binary.Output;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,10 +24,10 @@ final class DefaultValue {
     /** Encodes the default of a schema that has one, as a type that is no union. */
     DefaultValue(org.apache.kafka.connect.data.Schema schema, Schema type, MappingOptions options)
             throws ValueException {
-        Output out = new Output();
+        BinaryOutput out = new BinaryOutput();
         new Writers(options, false).of(schema, type).write(schema.defaultValue(), out);
         binary = out.finish();
-        json = decode(type, new Input(binary, 0));
+        json = decode(type, new BinaryInput(binary, 0));
     }
 
     byte[] binary() {
@@ -40,7 +40,7 @@ final class DefaultValue {
         return isValidJson ? json : null;
     }
 
-    private Object decode(Schema type, Input in) throws ValueException {
+    private Object decode(Schema type, BinaryInput in) throws ValueException {
         return switch (type.getType()) {
             case NULL -> JsonProperties.NULL_VALUE;
             case BOOLEAN -> Boolean.valueOf(in.readBoolean());
@@ -49,7 +49,7 @@ final class DefaultValue {
             case FLOAT -> finite(in.readFloat());
             case DOUBLE -> finite(in.readDouble());
             case STRING -> in.readString();
-            case BYTES -> new String(in.readFixed(in.readLength()), ISO_8859_1);
+            case BYTES -> new String(in.readBytes(), ISO_8859_1);
             case FIXED -> new String(in.readFixed(type.getFixedSize()), ISO_8859_1);
             case ENUM -> type.getEnumSymbols().get(in.readInt());
             case UNION -> {

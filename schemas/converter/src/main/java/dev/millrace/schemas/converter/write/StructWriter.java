@@ -1,10 +1,12 @@
 package dev.millrace.schemas.converter.write;
 
-import static dev.millrace.schemas.converter.type.ValueWriter.as;
+import static dev.millrace.rows.value.Casts.as;
 
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.binary.Output;
-import dev.millrace.schemas.converter.type.ValueWriter;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.avro.AvroEncoders;
+import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.value.RowField;
 import java.util.List;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -12,38 +14,28 @@ import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /** Writes structs as an Avro record. */
-final class StructWriter implements ValueWriter {
-
-    /** One field of the record, and the struct's field that it is written from; null if the struct has none. */
-    record Slot(@Nullable Field source, ValueWriter writer) {}
+final class StructWriter implements AvroEncoder {
 
     private final Schema schema;
-    private final Slot[] slots;
+    private final AvroEncoder row;
 
     /** The schema of the last struct. Sources often build an equal one for each file or query. */
     private Schema checked;
 
-    StructWriter(Schema schema, List<Slot> slots) {
+    StructWriter(Schema schema, List<RowField<AvroEncoder>> fields) {
         this.schema = schema;
-        this.slots = slots.toArray(Slot[]::new);
+        this.row = AvroEncoders.row(fields);
         this.checked = schema;
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality")
-    public void write(@Nullable Object value, Output out) throws ValueException {
+    public void write(@Nullable Object value, BinaryOutput out) throws ValueException {
         Struct struct = as(Struct.class, value);
         if (struct.schema() != checked) {
             checked = withFieldsOf(schema, struct).schema();
         }
-        for (Slot slot : slots) {
-            Field source = slot.source();
-            try {
-                slot.writer().write(source == null ? null : struct.get(source), out);
-            } catch (ValueException e) {
-                throw source == null ? e : e.in(source.name());
-            }
-        }
+        row.write(struct, out);
     }
 
     /** Fields are read by their positions, so a struct with another schema must have the same names at these. */

@@ -1,7 +1,7 @@
 package dev.millrace.schemas.converter.write;
 
-import dev.millrace.schemas.converter.type.AvroTypes;
-import dev.millrace.schemas.converter.type.Props;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,22 +1,26 @@
 package dev.millrace.schemas.converter.write;
 
-import static dev.millrace.schemas.converter.type.ValueWriter.as;
+import static dev.millrace.rows.avro.AvroEncoders.nullOr;
+import static dev.millrace.rows.value.Casts.as;
 import static org.apache.avro.Schema.Type.MAP;
 import static org.apache.avro.Schema.Type.NULL;
 import static org.apache.avro.Schema.Type.STRING;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.schemas.converter.type.AvroTypes;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroEncoder;
+import dev.millrace.rows.avro.AvroEncoders;
+import dev.millrace.rows.avro.AvroPrimitive;
+import dev.millrace.rows.avro.AvroScalar;
+import dev.millrace.rows.avro.AvroTypes;
+import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.RowField;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.MappingOptions;
-import dev.millrace.schemas.converter.type.Props;
 import dev.millrace.schemas.converter.type.Scalar;
-import dev.millrace.schemas.converter.type.ValueWriter;
-import dev.millrace.schemas.converter.write.StructWriter.Slot;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writers {
 
-    private static final ValueWriter ONLY_NULL = (value, out) -> {
-        if (value != null) {
-            throw new ValueException("has a value, and its Avro schema allows only null");
-        }
-    };
-
     private final MappingOptions options;
     private final boolean dropsFields;
 
@@ -49,14 +47,14 @@ final class Writers {
         this.dropsFields = dropsFields;
     }
 
-    ValueWriter of(Schema schema, org.apache.avro.Schema type) throws ValueException {
+    AvroEncoder of(Schema schema, org.apache.avro.Schema type) throws ValueException {
         if (type.isUnion()) {
             return union(schema, type.getTypes(), type.getTypes());
         }
         if (type.getType() == NULL) {
-            return ONLY_NULL;
+            return AvroPrimitive.NULL;
         }
-        if (Scalar.isScalar(type)) {
+        if (AvroScalar.isScalar(type)) {
             return scalar(schema, type);
         }
         if (schema.type() != Branches.container(type)) {
@@ -65,13 +63,13 @@ final class Writers {
         }
         return switch (schema.type()) {
             case STRUCT -> struct(schema, type);
-            case ARRAY -> array(used(schema.valueSchema(), type.getElementType(), type));
+            case ARRAY -> AvroEncoders.list(used(schema.valueSchema(), type.getElementType(), type));
             default ->
                 type.getType() == MAP
-                        ? map(
+                        ? AvroEncoders.map(
                                 scalar(schema.keySchema(), org.apache.avro.Schema.create(STRING)),
                                 of(schema.valueSchema(), type.getValueType()))
-                        : map(
+                        : AvroEncoders.map(
                                 field(schema.keySchema(), type.getElementType().getField(Props.KEY)),
                                 field(
                                         schema.valueSchema(),
@@ -79,67 +77,45 @@ final class Writers {
         };
     }
 
-    private static ValueWriter scalar(Schema schema, org.apache.avro.Schema type) throws ValueException {
+    private static AvroEncoder scalar(Schema schema, org.apache.avro.Schema type) throws ValueException {
         Scalar target = Scalar.of(type);
-        LogicalType own = LogicalType.of(schema);
-        LogicalType wanted = LogicalType.of(target.schema());
+        LogicalType own = ConnectTypes.logicalType(schema);
+        LogicalType wanted = ConnectTypes.logicalType(target.schema());
         if (schema.type() == target.schema().type()) {
             if (own == wanted) {
-                return target.writer();
+                return target.encoder();
             }
             // A plain type takes the number or text of a logical one. The digits of a decimal mean nothing without
             // their scale.
             if (wanted == null && own != LogicalType.CONNECT_DECIMAL) {
-                return Scalar.of(type, schema).writer();
+                return Scalar.of(type, schema).encoder();
             }
         }
-        return (value, out) -> target.writer()
-                .write(ConnectValues.toConnect(target.schema(), ConnectValues.toJava(schema, value)), out);
+        AvroEncoder encoder = target.encoder();
+        return (value, out) ->
+                encoder.write(ConnectValues.toConnect(target.schema(), ConnectValues.toJava(schema, value)), out);
     }
 
-    private static ValueWriter array(ValueWriter elements) {
-        return (value, out) -> {
-            Collection<?> list = as(Collection.class, value);
-            out.beginItems(list.size());
-            for (Object element : list) {
-                elements.write(element, out);
-            }
-            out.endItems();
-        };
-    }
-
-    private static ValueWriter map(ValueWriter keys, ValueWriter values) {
-        return (value, out) -> {
-            Map<?, ?> map = as(Map.class, value);
-            out.beginItems(map.size());
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                keys.write(entry.getKey(), out);
-                values.write(entry.getValue(), out);
-            }
-            out.endItems();
-        };
-    }
-
-    private ValueWriter struct(Schema schema, org.apache.avro.Schema record) throws ValueException {
+    private AvroEncoder struct(Schema schema, org.apache.avro.Schema record) throws ValueException {
         Map<String, Field> byAvroName = new HashMap<>();
         AvroNames.ofFields(schema.fields(), options.scrubsNames())
                 .forEach((name, avroName) -> byAvroName.put(avroName, schema.field(name)));
-        List<Slot> matched = new ArrayList<>();
+        List<RowField<AvroEncoder>> matched = new ArrayList<>();
         List<Field> unmatched = new ArrayList<>(dropsFields ? List.of() : schema.fields());
         for (org.apache.avro.Schema.Field target : record.getFields()) {
             Field source = source(schema, byAvroName, target);
             try {
                 matched.add(
                         source == null
-                                ? new Slot(null, absent(target))
-                                : new Slot(getter(source), field(source.schema(), target)));
+                                ? new RowField<>(target.name(), target.name(), struct -> null, absent(target))
+                                : slot(source, field(source.schema(), target)));
             } catch (ValueException e) {
                 throw e.in(AvroTypes.connectName(target));
             }
             unmatched.remove(source);
         }
         for (Field source : unmatched) {
-            matched.add(new Slot(getter(source), (value, out) -> {
+            matched.add(slot(source, (value, out) -> {
                 if (value != null) {
                     throw new ValueException(
                             "is not in the Avro schema: add it there, or drop it with the transform ReplaceField");
@@ -150,10 +126,11 @@ final class Writers {
     }
 
     /** {@code Struct.get} replaces a null with the default of the field that it gets, so an optional field gets none. */
-    private Field getter(Field field) {
-        return options.keepsNulls() && field.schema().isOptional()
+    private RowField<AvroEncoder> slot(Field field, AvroEncoder encoder) {
+        Field source = options.keepsNulls() && field.schema().isOptional()
                 ? new Field(field.name(), field.index(), ConnectSchemas.withDefault(field.schema(), null))
                 : field;
+        return new RowField<>(field.name(), field.name(), struct -> ((Struct) struct).get(source), encoder);
     }
 
     private static @Nullable Field source(
@@ -170,7 +147,7 @@ final class Writers {
     }
 
     /** Returns the writer of an Avro field that the struct lacks. */
-    private static ValueWriter absent(org.apache.avro.Schema.Field target) throws ValueException {
+    private static AvroEncoder absent(org.apache.avro.Schema.Field target) throws ValueException {
         boolean isNarrowed = target.propsContainsKey(Props.USED_BRANCHES);
         if (target.hasDefaultValue() && !isNarrowed) {
             byte[] encoded = AvroTypes.encodedDefault(target);
@@ -183,33 +160,33 @@ final class Writers {
         return (value, out) -> out.writeLong(nullIndex);
     }
 
-    private ValueWriter field(Schema schema, org.apache.avro.Schema.Field target) throws ValueException {
+    private AvroEncoder field(Schema schema, org.apache.avro.Schema.Field target) throws ValueException {
         return used(schema, target.schema(), target);
     }
 
-    private ValueWriter used(Schema schema, org.apache.avro.Schema type, JsonProperties holder) throws ValueException {
+    private AvroEncoder used(Schema schema, org.apache.avro.Schema type, JsonProperties holder) throws ValueException {
         return type.isUnion() ? union(schema, type.getTypes(), AvroTypes.usedBranches(type, holder)) : of(schema, type);
     }
 
     /** Compiles a union of which only the {@code used} branches may be written. */
-    private ValueWriter union(Schema schema, List<org.apache.avro.Schema> branches, List<org.apache.avro.Schema> used)
+    private AvroEncoder union(Schema schema, List<org.apache.avro.Schema> branches, List<org.apache.avro.Schema> used)
             throws ValueException {
         List<org.apache.avro.Schema> members =
                 used.stream().filter(branch -> branch.getType() != NULL).toList();
         int nullIndex = members.size() < used.size() ? AvroTypes.nullIndex(branches) : -1;
         if (members.isEmpty()) {
-            return nullOr(nullIndex, 0, ONLY_NULL);
+            return nullOr(nullIndex, 0, AvroPrimitive.NULL);
         }
         if (!ConnectSchemas.isUnion(schema)) {
             org.apache.avro.Schema member = Branches.nearest(schema, members, 0);
             return nullOr(nullIndex, branches.indexOf(member), of(schema, member));
         }
-        List<ValueWriter> writers = new ArrayList<>();
+        List<AvroEncoder> writers = new ArrayList<>();
         for (Field field : schema.fields()) {
             org.apache.avro.Schema member = Branches.nearest(field.schema(), members, field.index());
             writers.add(nullOr(nullIndex, branches.indexOf(member), of(field.schema(), member)));
         }
-        ValueWriter empty = nullOr(nullIndex, 0, ONLY_NULL);
+        AvroEncoder empty = nullOr(nullIndex, 0, AvroPrimitive.NULL);
         return (value, out) -> {
             Field chosen = value == null ? null : chosen(StructWriter.withFieldsOf(schema, as(Struct.class, value)));
             if (chosen == null) {
@@ -231,18 +208,5 @@ final class Writers {
             }
         }
         return chosen;
-    }
-
-    private static ValueWriter nullOr(int nullIndex, int index, ValueWriter member) {
-        return (value, out) -> {
-            if (value != null) {
-                out.writeLong(index);
-                member.write(value, out);
-            } else if (nullIndex >= 0) {
-                out.writeLong(nullIndex);
-            } else {
-                throw new ValueException("is null, and its schema requires a value");
-            }
-        };
     }
 }

@@ -1,8 +1,8 @@
 package dev.millrace.console.records.format;
 
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.ValueException;
 import dev.millrace.console.schemas.SchemaFields;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.JsonReader;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.TopicSchemas;
 import java.math.BigDecimal;

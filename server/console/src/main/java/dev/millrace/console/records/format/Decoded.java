@@ -2,9 +2,9 @@ package dev.millrace.console.records.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
 import dev.millrace.schemas.client.WireFormat;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;

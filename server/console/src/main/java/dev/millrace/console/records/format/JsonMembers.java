@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

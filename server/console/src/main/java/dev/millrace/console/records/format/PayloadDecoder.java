@@ -2,7 +2,7 @@ package dev.millrace.console.records.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import dev.millrace.schemas.client.Rule;
 import dev.millrace.schemas.client.SchemaName;
 import dev.millrace.schemas.client.StoredSchema;

@@ -1,7 +1,7 @@
 package dev.millrace.console.records.format;
 
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;

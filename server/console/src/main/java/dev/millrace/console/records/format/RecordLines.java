@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,9 @@ package dev.millrace.console.records.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Unicode;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +51,7 @@ final class Scalars {
     }
 
     static byte[] utf8(String text) throws ValueException {
-        if (text.codePoints().anyMatch(character -> Character.getType(character) == Character.SURROGATE)) {
-            throw new ValueException("has half of a surrogate pair, which UTF-8 can't hold");
-        }
-        return text.getBytes(UTF_8);
+        return Unicode.require(text).getBytes(UTF_8);
     }
 
     private static byte[] hex(String text) throws ValueException {

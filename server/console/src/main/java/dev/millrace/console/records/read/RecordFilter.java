@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.ValueException;
 import dev.millrace.console.records.format.Codecs;
 import dev.millrace.console.records.format.Decoded;
 import dev.millrace.console.records.format.Format;
 import dev.millrace.console.records.format.Payload;
 import dev.millrace.console.records.format.RecordDecoder;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.JsonReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -7,11 +7,11 @@ import dev.millrace.connector.storage.sink.row.Placeholders;
 import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.storage.text.ColumnNames;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
@@ -161,7 +161,7 @@ public final class RowPrinter {
         if (schema == null || schema.name() == null) {
             return value instanceof Number ? Kind.NUMBER : Kind.OTHER;
         }
-        return switch (ValueType.of(schema)) {
+        return switch (ConnectTypes.valueType(schema)) {
             case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL -> Kind.NUMBER;
             default -> Kind.OTHER;
         };

@@ -8,7 +8,7 @@ import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.text.ColumnNames;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;

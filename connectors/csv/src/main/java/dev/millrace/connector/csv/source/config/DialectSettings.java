@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.csv.format.CsvDialect;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.nio.charset.Charset;
 import java.util.EnumSet;
 import java.util.Locale;

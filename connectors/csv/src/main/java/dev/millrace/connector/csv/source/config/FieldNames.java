@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.values.NearestName;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.NearestName;
 import java.util.List;
 import java.util.Map;
 
@@ -50,7 +50,7 @@ final class FieldNames {
     /** Returns the setting with the smallest distance. */
     private static String nearest(String key) {
         String prefix = key.substring(0, key.lastIndexOf('.') + 1);
-        return NearestName.of(
+        return NearestName.among(
                         key,
                         Settings.OF_FIELDS.stream()
                                 .map(setting -> prefix + setting)

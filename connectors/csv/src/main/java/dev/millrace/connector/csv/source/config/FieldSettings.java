@@ -8,7 +8,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.NumberSymbols;
 import dev.millrace.connector.storage.text.TimeFormat;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

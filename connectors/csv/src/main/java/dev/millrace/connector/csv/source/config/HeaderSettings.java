@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.storage.text.ColumnNames;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.storage.source.format.KeyShape;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Date;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.csv.source.config;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.value.JsonReader;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;

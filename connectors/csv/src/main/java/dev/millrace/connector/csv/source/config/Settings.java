@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.storage.source.config.FileSettings;
-import dev.millrace.connector.values.TypeNames;
+import dev.millrace.rows.connect.TypeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

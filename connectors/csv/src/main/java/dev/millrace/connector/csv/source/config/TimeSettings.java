@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.storage.text.TimeFormat;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;

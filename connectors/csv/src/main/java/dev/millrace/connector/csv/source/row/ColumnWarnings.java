@@ -1,6 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

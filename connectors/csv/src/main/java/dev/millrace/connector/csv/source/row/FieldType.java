@@ -3,13 +3,14 @@ package dev.millrace.connector.csv.source.row;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.storage.text.NumberSymbols;
 import dev.millrace.connector.storage.text.TimeFormat;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.TypeNames;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Conversions;
+import dev.millrace.rows.value.JsonReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +61,7 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
     }
 
     private static Parse parser(String name, @Nullable TimeFormat time, NumberSymbols symbols) {
-        ValueType type = ValueType.of(TypeNames.builder(name));
+        ValueType type = ConnectTypes.valueType(TypeNames.builder(name));
         if (type == ValueType.ARRAY) {
             Parse elements = parser(name.substring(1, name.length() - 1), time, NumberSymbols.PLAIN);
             return (schema, text) -> list(elements, schema.valueSchema(), text);

@@ -2,9 +2,9 @@ package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.storage.text.NumberSymbols;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;

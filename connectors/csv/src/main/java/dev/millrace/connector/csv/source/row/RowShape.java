@@ -4,7 +4,7 @@ import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.values.FieldSetter;
+import dev.millrace.rows.connect.FieldSetter;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;

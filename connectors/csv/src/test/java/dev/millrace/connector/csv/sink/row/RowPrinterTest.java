@@ -8,9 +8,10 @@ import dev.millrace.connector.storage.sink.row.Columns;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.UnavailableValue;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -159,12 +160,16 @@ class RowPrinterTest {
     @Test
     void writes_debeziums_types_as_their_values_also_when_it_flattens() throws Exception {
         Schema schema = SchemaBuilder.struct()
-                .field("born", LogicalType.DATE.builder())
-                .field("at", LogicalType.MICRO_TIMESTAMP.builder().version(1))
-                .field("moment", LogicalType.MICRO_TIMESTAMP.builder())
-                .field("wait", LogicalType.MICRO_DURATION.builder())
-                .field("amount", LogicalType.VARIABLE_SCALE_DECIMAL.builder().build())
-                .field("none", LogicalType.VARIABLE_SCALE_DECIMAL.builder().optional())
+                .field("born", ConnectTypes.builder(LogicalType.DATE))
+                .field("at", ConnectTypes.builder(LogicalType.LOCAL_MICRO_TIMESTAMP))
+                .field("moment", ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP))
+                .field("wait", ConnectTypes.builder(LogicalType.MICRO_DURATION))
+                .field(
+                        "amount",
+                        ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build())
+                .field(
+                        "none",
+                        ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).optional())
                 .field("raw", Schema.BYTES_SCHEMA)
                 .build();
         Object value = ConnectValues.toConnect(schema, """

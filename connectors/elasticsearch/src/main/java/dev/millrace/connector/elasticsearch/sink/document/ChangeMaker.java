@@ -1,10 +1,10 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.ValueText;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;

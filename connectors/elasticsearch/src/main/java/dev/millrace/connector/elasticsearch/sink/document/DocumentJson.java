@@ -7,15 +7,16 @@ import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.mapping.FieldType;
 import dev.millrace.connector.elasticsearch.sink.mapping.MappedField;
 import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.UnavailableValue;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.JsonReader;
+import dev.millrace.rows.value.Numbers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -175,7 +176,7 @@ public final class DocumentJson {
 
     private @Nullable Object scalar(@Nullable Schema schema, @Nullable Object value, MappedField field)
             throws ValueException {
-        LogicalType logical = LogicalType.of(schema);
+        LogicalType logical = ConnectTypes.logicalType(schema);
         if (field.isNew()) {
             newFields.add(field, newType(schema, logical, value));
         }

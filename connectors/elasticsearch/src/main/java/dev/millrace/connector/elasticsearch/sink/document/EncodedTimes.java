@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
 import dev.millrace.connector.elasticsearch.sink.mapping.MappedField;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.type.LogicalType;
 import java.time.Duration;
 import java.util.Date;
 import java.util.EnumSet;
@@ -15,18 +15,23 @@ final class EncodedTimes {
 
     /** Elasticsearch takes any number in a date field for milliseconds. */
     private static final Set<LogicalType> MISREAD_AS_MILLIS = EnumSet.of(
-            LogicalType.CONNECT_DATE, LogicalType.DATE, LogicalType.MICRO_TIMESTAMP, LogicalType.NANO_TIMESTAMP);
+            LogicalType.CONNECT_DATE,
+            LogicalType.DATE,
+            LogicalType.MICRO_TIMESTAMP,
+            LogicalType.NANO_TIMESTAMP,
+            LogicalType.LOCAL_MICRO_TIMESTAMP,
+            LogicalType.LOCAL_NANO_TIMESTAMP);
 
     private EncodedTimes() {}
 
     /** Returns whether a new field for this type is mapped as a plain number. */
     static boolean isMappedAsNumber(LogicalType type) {
-        return isNumber(type) && type != LogicalType.CONNECT_DATE && type != LogicalType.CONNECT_TIMESTAMP;
+        return type.isCount() && type != LogicalType.CONNECT_DATE && type != LogicalType.CONNECT_TIMESTAMP;
     }
 
     /** Returns whether the type has a number, and the field would not take it for another date. */
     static boolean fits(LogicalType type, MappedField field) {
-        return isNumber(type) && !(field.isDate() && MISREAD_AS_MILLIS.contains(type));
+        return type.isCount() && !(field.isDate() && MISREAD_AS_MILLIS.contains(type));
     }
 
     static Object number(LogicalType type, Object value) {
@@ -34,13 +39,5 @@ final class EncodedTimes {
             return type == LogicalType.CONNECT_DATE ? Math.floorDiv(date.getTime(), MS_PER_DAY) : date.getTime();
         }
         return value;
-    }
-
-    private static boolean isNumber(LogicalType type) {
-        return switch (type) {
-            case CONNECT_DATE, CONNECT_TIME, CONNECT_TIMESTAMP, DATE, TIME, MICRO_TIME, NANO_TIME -> true;
-            case TIMESTAMP, MICRO_TIMESTAMP, NANO_TIMESTAMP, MICRO_DURATION, NANO_DURATION -> true;
-            default -> false;
-        };
     }
 }

@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.Fields;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.elasticsearch.sink.mapping;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -54,8 +54,8 @@ public enum FieldType {
         if (schema == null) {
             return value == null ? null : of(value);
         }
-        LogicalType logical = LogicalType.of(schema);
-        return switch (ValueType.of(schema)) {
+        LogicalType logical = ConnectTypes.logicalType(schema);
+        return switch (ConnectTypes.valueType(schema)) {
             case BOOLEAN -> BOOLEAN;
             case INT8, INT16, INT32, INT64 -> LONG;
             case FLOAT32, FLOAT64 -> DOUBLE;

@@ -1,9 +1,9 @@
 package dev.millrace.connector.elasticsearch.sink.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -116,9 +116,18 @@ public final class MappedField {
     public boolean needsEncoded(LogicalType logical) {
         return switch (logical) {
             case VARIABLE_SCALE_DECIMAL -> type.equals(UNKNOWN) || type.equals("object");
-            case TIMESTAMP -> type.equals(UNKNOWN) || type.equals(EPOCH_DATE) || NUMBERS.contains(type);
-            case DATE, TIME, MICRO_TIME, NANO_TIME, MICRO_TIMESTAMP, NANO_TIMESTAMP, MICRO_DURATION, NANO_DURATION ->
-                type.equals(UNKNOWN) || NUMBERS.contains(type);
+            case TIMESTAMP, LOCAL_TIMESTAMP ->
+                type.equals(UNKNOWN) || type.equals(EPOCH_DATE) || NUMBERS.contains(type);
+            case DATE,
+                    TIME,
+                    MICRO_TIME,
+                    NANO_TIME,
+                    MICRO_TIMESTAMP,
+                    NANO_TIMESTAMP,
+                    LOCAL_MICRO_TIMESTAMP,
+                    LOCAL_NANO_TIMESTAMP,
+                    MICRO_DURATION,
+                    NANO_DURATION -> type.equals(UNKNOWN) || NUMBERS.contains(type);
             default -> false;
         };
     }

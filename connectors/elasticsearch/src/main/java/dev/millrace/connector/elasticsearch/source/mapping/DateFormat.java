@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;

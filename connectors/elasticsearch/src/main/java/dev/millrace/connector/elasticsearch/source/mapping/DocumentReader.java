@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connector.values.Numbers;
+import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

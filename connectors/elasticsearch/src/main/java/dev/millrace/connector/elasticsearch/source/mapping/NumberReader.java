@@ -1,10 +1,11 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Numbers;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ record NumberReader(String path, String type, Schema schema) implements FieldRea
 
     private static final Schema WHOLE_DECIMAL = Decimal.builder(0).optional().build();
     private static final Schema ANY_DECIMAL =
-            LogicalType.VARIABLE_SCALE_DECIMAL.builder().optional().build();
+            ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).optional().build();
 
     /** Returns null for a type that is no number. */
     static @Nullable Schema schema(String type) {

@@ -2,7 +2,8 @@ package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,7 +20,7 @@ record ScalarReader(String path, String type, Schema schema, Conversion conversi
     private static final Schema OPTIONAL_TIMESTAMP =
             Timestamp.builder().optional().build();
     private static final Schema OPTIONAL_FINE_TIMESTAMP =
-            LogicalType.ZONED_TIMESTAMP.builder().optional().build();
+            ConnectTypes.builder(LogicalType.ZONED_TIMESTAMP).optional().build();
 
     /** Returns null for a value that counts as missing. */
     interface Conversion {

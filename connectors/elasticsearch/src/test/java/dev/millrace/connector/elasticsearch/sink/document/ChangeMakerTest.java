@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +94,7 @@ class ChangeMakerTest {
     void keys_that_are_microseconds_apart_have_different_ids() throws DocumentException {
         Schema schema = SchemaBuilder.struct()
                 .field("sensor", Schema.INT32_SCHEMA)
-                .field("at", LogicalType.MICRO_TIMESTAMP.builder().build())
+                .field("at", ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).build())
                 .build();
         assertThat(id(new Struct(schema).put("sensor", 1).put("at", 100L)))
                 .isEqualTo("{\"at\":\"1970-01-01T00:00:00.000100Z\",\"sensor\":1}");

@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.mapping.IndexMapping;
 import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,11 +57,11 @@ class DocumentJsonTest {
     }
 
     private static Struct field(LogicalType type, Object value) {
-        return field(type.builder().version(1).build(), value);
+        return field(ConnectTypes.builder(type).version(1).build(), value);
     }
 
     private static Struct decimal(String text) throws Exception {
-        Schema schema = LogicalType.VARIABLE_SCALE_DECIMAL.builder().build();
+        Schema schema = ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
         return field(schema, ConnectValues.toConnect(schema, text));
     }
 

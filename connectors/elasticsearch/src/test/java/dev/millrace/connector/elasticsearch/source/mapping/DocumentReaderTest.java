@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.elasticsearch.cluster.ExactJson;
-import dev.millrace.connector.values.ConnectValues;
+import dev.millrace.rows.connect.ConnectValues;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

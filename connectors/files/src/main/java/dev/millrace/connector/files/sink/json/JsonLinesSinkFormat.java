@@ -14,11 +14,12 @@ import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.sink.row.Placeholders;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.storage.sink.row.RecordException;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.LogicalType;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
@@ -128,7 +129,7 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
     }
 
     private void warnOfNullDocument(String name, @Nullable Schema schema, @Nullable Object value) {
-        if (LogicalType.of(schema) == LogicalType.JSON
+        if (ConnectTypes.logicalType(schema) == LogicalType.JSON
                 && value instanceof String text
                 && text.strip().equals("null")
                 && warned.add(name)) {

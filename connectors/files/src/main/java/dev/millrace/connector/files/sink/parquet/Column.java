@@ -2,9 +2,9 @@ package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.files.parquet.StoredType;
 import dev.millrace.connector.files.sink.RowBuffer;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.UnavailableValue;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.UnavailableValue;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,8 @@ package dev.millrace.connector.files.sink.parquet;
 import dev.millrace.connector.files.parquet.DecimalTypes;
 import dev.millrace.connector.files.parquet.ScalarTypes;
 import dev.millrace.connector.files.parquet.StoredType;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +53,7 @@ final class FileSchema {
     private Column column(String parent, String name, Schema schema, boolean isOptional, List<Schema> enclosing) {
         Type.Repetition repetition = isOptional ? Type.Repetition.OPTIONAL : Type.Repetition.REQUIRED;
         String path = parent + name;
-        ValueType type = ValueType.of(schema);
+        ValueType type = ConnectTypes.valueType(schema);
         if (type == ValueType.ARRAY) {
             List<Column> entry = List.of(child(path + ".list.", "element", schema.valueSchema(), enclosing));
             return new Column.Repeated(

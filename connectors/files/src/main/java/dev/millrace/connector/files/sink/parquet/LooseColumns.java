@@ -1,11 +1,11 @@
 package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.storage.sink.row.Placeholders;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.TypeNames;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.ValueText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -10,7 +10,7 @@ import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.IOException;
 import java.time.Clock;
 import org.apache.kafka.common.KafkaException;

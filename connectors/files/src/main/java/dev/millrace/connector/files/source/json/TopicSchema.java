@@ -11,7 +11,7 @@ import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.IOException;
 import java.util.Objects;
 import org.apache.kafka.connect.data.Struct;

@@ -4,7 +4,7 @@ import dev.millrace.connector.files.parquet.LoadedType;
 import dev.millrace.connector.files.parquet.ScalarTypes;
 import dev.millrace.connector.files.parquet.StoredType;
 import dev.millrace.connector.files.parquet.TimeTypes;
-import dev.millrace.connector.values.LogicalType;
+import dev.millrace.rows.type.LogicalType;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -13,7 +13,7 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;

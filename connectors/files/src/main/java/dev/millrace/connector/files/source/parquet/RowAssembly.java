@@ -2,8 +2,8 @@ package dev.millrace.connector.files.source.parquet;
 
 import dev.millrace.connector.files.parquet.LoadedType;
 import dev.millrace.connector.files.source.NestedStructs;
-import dev.millrace.connector.values.FieldSetter;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.FieldSetter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.millrace.connector.files.source.parquet;
 
 import dev.millrace.connector.files.parquet.Conversion;
 import dev.millrace.connector.files.parquet.LoadedType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Schema;

@@ -5,13 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversions;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -86,12 +87,12 @@ final class ColumnValues {
     /** SQLite itself would convert a number for a column of text or floats, and not exactly. */
     private static boolean keepsType(ColumnType column, @Nullable Schema schema, Object value) {
         boolean convertsNumbers = column.kind() == Kind.TEXT || column.kind() == Kind.FLOAT64;
-        return LogicalType.of(schema) == null && !(value instanceof Number && convertsNumbers);
+        return ConnectTypes.logicalType(schema) == null && !(value instanceof Number && convertsNumbers);
     }
 
     /** Returns whether the column gets the number, text or bytes of a logical type, because it has no use for their meaning. */
     private static boolean keepsCarrier(ColumnType column, @Nullable Schema schema) {
-        LogicalType logical = column.isTemporal() ? null : LogicalType.of(schema);
+        LogicalType logical = column.isTemporal() ? null : ConnectTypes.logicalType(schema);
         if (schema == null || logical == null) {
             return false;
         }
@@ -99,8 +100,16 @@ final class ColumnValues {
             case MICRO_DURATION, NANO_DURATION -> column.kind() != Kind.INTERVAL;
             case BITS -> column.kind() != Kind.BITS;
             // Sinks that don't know Debezium's types create such columns for them.
-            case DATE, TIME, MICRO_TIME, NANO_TIME, TIMESTAMP, MICRO_TIMESTAMP, NANO_TIMESTAMP ->
-                column.kind() == Kind.WHOLE_NUMBER;
+            case DATE,
+                    TIME,
+                    MICRO_TIME,
+                    NANO_TIME,
+                    TIMESTAMP,
+                    MICRO_TIMESTAMP,
+                    NANO_TIMESTAMP,
+                    LOCAL_TIMESTAMP,
+                    LOCAL_MICRO_TIMESTAMP,
+                    LOCAL_NANO_TIMESTAMP -> column.kind() == Kind.WHOLE_NUMBER;
             default -> schema.type() == Schema.Type.STRING;
         };
     }
@@ -229,7 +238,7 @@ final class ColumnValues {
         if (value instanceof Temporal time) {
             return times.text(time);
         }
-        return value instanceof BigDecimal ? Conversions.toText(value) : value.toString();
+        return value instanceof BigDecimal ? ConnectValues.toText(value) : value.toString();
     }
 
     private static byte[] bytes(ColumnType column, Object value) throws ValueException {

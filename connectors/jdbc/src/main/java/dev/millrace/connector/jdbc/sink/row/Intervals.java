@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.value.Times;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ final class Intervals {
 
     /** Returns a duration, or text for the database to read. */
     static Object fit(ColumnType column, Object value) throws ValueException {
-        String text = Conversions.toText(value);
+        String text = ConnectValues.toText(value);
         if (text.length() > TimeValues.LENGTH_MAX) {
             throw new ValueException("is too long for an interval");
         }

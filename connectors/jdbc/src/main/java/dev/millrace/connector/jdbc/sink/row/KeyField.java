@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
-import dev.millrace.connector.values.KeyColumn;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.KeyColumn;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

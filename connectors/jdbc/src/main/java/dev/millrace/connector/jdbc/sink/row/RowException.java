@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 
 /**
  * A record that can't become a row. The message is the reason only. Has no stack trace, since a wrong topic has many such

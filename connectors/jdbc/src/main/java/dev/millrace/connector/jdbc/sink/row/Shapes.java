@@ -5,15 +5,16 @@ import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.row.Shape.Source;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.KeyColumn;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.TimeText;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.TimeText;
+import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -288,7 +289,7 @@ final class Shapes {
 
     /** Times become Java's, without a schema: Connect's have neither microseconds nor local timestamps. */
     private static Input declared(String name, Schema schema, Source source) {
-        ValueType type = ValueType.of(schema);
+        ValueType type = ConnectTypes.valueType(schema);
         if (type != ValueType.DATE && type != ValueType.TIME && type != ValueType.TIMESTAMP) {
             return typed(name, schema, record -> ConnectValues.toConnect(schema, source.value(record)));
         }

@@ -2,9 +2,9 @@ package dev.millrace.connector.jdbc.source.dialect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.TimeText;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.TimeText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalTime;

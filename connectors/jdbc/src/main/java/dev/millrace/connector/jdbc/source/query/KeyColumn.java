@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.source.query;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.dialect.ValueKind;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import dev.millrace.connector.jdbc.source.scan.Page;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.source.scan.Row;
 import dev.millrace.connector.jdbc.source.scan.SortedRows;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,8 +1,9 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,15 +30,16 @@ record FieldType(SchemaBuilder schema, UnaryOperator<Object> conversion) {
 
     /** Returns a type that changes no value. */
     static FieldType exact(LogicalType type) {
-        SchemaBuilder schema = type.builder();
+        SchemaBuilder schema = ConnectTypes.builder(type);
         return new FieldType(schema, value -> toConnect(schema, value));
     }
 
     static FieldType variableScaleDecimal() {
-        SchemaBuilder schema = LogicalType.VARIABLE_SCALE_DECIMAL.builder();
+        SchemaBuilder schema = ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL);
         Schema required = schema.build();
-        Schema optional =
-                LogicalType.VARIABLE_SCALE_DECIMAL.builder().optional().build();
+        Schema optional = ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL)
+                .optional()
+                .build();
         // A struct must have the schema of its field, which may yet become optional.
         return new FieldType(schema, value -> toConnect(schema.isOptional() ? optional : required, value));
     }

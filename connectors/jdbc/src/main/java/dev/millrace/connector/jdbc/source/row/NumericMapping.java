@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.ValueKind;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Decimal;

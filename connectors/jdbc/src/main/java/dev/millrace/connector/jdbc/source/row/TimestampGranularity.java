@@ -1,7 +1,8 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Times;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -67,7 +68,7 @@ public enum TimestampGranularity {
     }
 
     private static FieldType number(LogicalType type) {
-        return cutting(type.builder(), type.fractionDigits(), instant -> {
+        return cutting(ConnectTypes.builder(type), type.fractionDigits(), instant -> {
             BigInteger number = since1970(instant, type.fractionDigits());
             return number.bitLength() < Long.SIZE ? (Object) number.longValue() : Inexact.UNFIT;
         });
@@ -81,7 +82,7 @@ public enum TimestampGranularity {
     private static FieldType iso(int scale) {
         DateTimeFormatter format =
                 new DateTimeFormatterBuilder().appendInstant(scale).toFormatter(Locale.ROOT);
-        return cutting(LogicalType.ZONED_TIMESTAMP.builder(), scale, format::format);
+        return cutting(ConnectTypes.builder(LogicalType.ZONED_TIMESTAMP), scale, format::format);
     }
 
     /** A moment in the hour that the zone repeats has no local time of its own. */

@@ -3,8 +3,9 @@ package dev.millrace.connector.jdbc.source.row;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
 import dev.millrace.connector.jdbc.source.dialect.ValueKind;
-import dev.millrace.connector.values.LogicalType;
-import dev.millrace.connector.values.Times;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Times;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -67,12 +68,12 @@ public record TypeMapping(
                     case FLOAT64 -> FieldType.unchanged(SchemaBuilder.float64());
                     case DECIMAL -> numeric.fieldType(column);
                     case TEXT -> FieldType.unchanged(SchemaBuilder.string());
-                    case JSON -> FieldType.unchanged(LogicalType.JSON.builder());
+                    case JSON -> FieldType.unchanged(ConnectTypes.builder(LogicalType.JSON));
                     case BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
                     case DATE ->
                         hasInfiniteDates
                                 ? infiniteDates()
-                                : new FieldType(LogicalType.CONNECT_DATE.builder(), this::date);
+                                : new FieldType(ConnectTypes.builder(LogicalType.CONNECT_DATE), this::date);
                     case TIME ->
                         keepsTimes()
                                 ? FieldType.exact(LogicalType.ISO_TIME)

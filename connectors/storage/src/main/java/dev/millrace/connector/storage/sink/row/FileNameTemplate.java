@@ -1,8 +1,8 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.ValueText;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;

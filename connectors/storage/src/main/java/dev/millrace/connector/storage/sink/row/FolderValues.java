@@ -3,9 +3,9 @@ package dev.millrace.connector.storage.sink.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.storage.store.FolderFields;
-import dev.millrace.connector.values.Printable;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ValueText;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

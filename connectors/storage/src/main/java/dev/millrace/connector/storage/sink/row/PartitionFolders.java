@@ -1,6 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.Fields;
+import dev.millrace.rows.connect.Fields;
 import java.util.List;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;

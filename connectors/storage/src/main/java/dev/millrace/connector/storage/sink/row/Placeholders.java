@@ -1,8 +1,8 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.UnavailableValue;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.UnavailableValue;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;

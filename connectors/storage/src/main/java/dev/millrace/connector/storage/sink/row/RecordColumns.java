@@ -1,11 +1,12 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.KeyColumn;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.ValueType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -191,7 +192,7 @@ public final class RecordColumns {
         }
         // A missing struct has the same columns as a present one.
         boolean isNested =
-                value == null ? schema != null && ValueType.of(schema) == ValueType.STRUCT : hasFields(value);
+                value == null ? schema != null && ConnectTypes.valueType(schema) == ValueType.STRUCT : hasFields(value);
         if (flattens && isNested) {
             readFields(name + ".", schema, value, row);
         } else {

@@ -1,6 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 
 /** A record that can't be written. The task sets it aside or fails. */
 public final class RecordException extends Exception {

@@ -1,6 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.util.Arrays;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.millrace.connector.storage.sink.row;
 
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.Numbers;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

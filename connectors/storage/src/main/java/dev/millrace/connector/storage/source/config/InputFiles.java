@@ -7,7 +7,7 @@ import dev.millrace.connector.storage.source.file.PathList;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;

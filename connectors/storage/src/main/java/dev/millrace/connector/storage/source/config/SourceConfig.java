@@ -3,7 +3,7 @@ package dev.millrace.connector.storage.source.config;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.FileOrder;
 import dev.millrace.connector.storage.store.FileLook;
-import dev.millrace.connector.values.SettingException;
+import dev.millrace.connector.support.SettingException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -2,10 +2,11 @@ package dev.millrace.connector.storage.source.format;
 
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Times;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +39,10 @@ public final class RecordShape {
             this.keyFields.add(field(name, "key.fields"));
         }
         this.keySchema = key.schema().apply(keyFields);
-        this.isKeyComposite = keySchema != null && ValueType.of(keySchema) == ValueType.STRUCT;
+        this.isKeyComposite = keySchema != null && ConnectTypes.valueType(keySchema) == ValueType.STRUCT;
         this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
-        if (this.timestampField != null && !RECORD_TIMES.contains(ValueType.of(this.timestampField.schema()))) {
+        if (this.timestampField != null
+                && !RECORD_TIMES.contains(ConnectTypes.valueType(this.timestampField.schema()))) {
             throw new IllegalArgumentException("timestamp.field '" + timestampField
                     + "' must be of type timestamp, or int64 with milliseconds since the epoch");
         }

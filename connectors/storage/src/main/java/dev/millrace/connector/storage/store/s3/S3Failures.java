@@ -3,7 +3,7 @@ package dev.millrace.connector.storage.store.s3;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.values.Printable;
+import dev.millrace.rows.Printable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.millrace.connector.storage.sink.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.connect.ValueText;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.local.LocalFile;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.connect.ValueText;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package dev.millrace.connector.files.source.json.frame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

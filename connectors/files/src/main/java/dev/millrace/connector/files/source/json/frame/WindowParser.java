@@ -2,7 +2,7 @@ package dev.millrace.connector.files.source.json.frame;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.core.JsonParser;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.storage.text.TimeFormat;
 import dev.millrace.connector.storage.text.WrittenTime;
-import dev.millrace.connector.values.ConnectValues;
-import dev.millrace.connector.values.Conversions;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.JsonWriter;
-import dev.millrace.connector.values.Times;
-import dev.millrace.connector.values.Unicode;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
-import dev.millrace.connector.values.ValueType;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.JsonReader;
+import dev.millrace.rows.value.Times;
+import dev.millrace.rows.value.Unicode;
 import java.io.IOException;
 import java.time.temporal.ChronoField;
 import java.util.List;
@@ -34,14 +34,14 @@ public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
 
     /** @throws IllegalArgumentException for a format of a type without times */
     public DeclaredType {
-        if (time != null && !WITH_FORMAT.contains(ValueType.of(schema))) {
+        if (time != null && !WITH_FORMAT.contains(ConnectTypes.valueType(schema))) {
             throw new IllegalArgumentException("a field with a format must be int64, a timestamp or date");
         }
     }
 
     /** Reads a value that is not null. */
     Object read(JsonParser json) throws IOException, ValueException {
-        return switch (ValueType.of(schema)) {
+        return switch (ConnectTypes.valueType(schema)) {
             case JSON -> JsonText.of(json);
             case STRING -> json.currentToken().isScalarValue() ? Unicode.require(json.getText()) : JsonText.of(json);
             default -> convert(Objects.requireNonNull(JsonReader.read(json)));
@@ -50,11 +50,11 @@ public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
 
     /** Converts a result of {@link JsonReader}. */
     public Object convert(Object value) throws ValueException {
-        if (ValueType.of(schema) == ValueType.JSON) {
+        if (ConnectTypes.valueType(schema) == ValueType.JSON) {
             return Unicode.require(DOCUMENTS.text(null, value));
         }
         Object converted = Objects.requireNonNull(
-                ConnectValues.toConnect(schema, time == null ? value : parse(time, Conversions.toText(value))));
+                ConnectValues.toConnect(schema, time == null ? value : parse(time, ConnectValues.toText(value))));
         requireUnicode(converted);
         return converted;
     }
@@ -75,11 +75,11 @@ public record DeclaredType(Schema schema, @Nullable TimeFormat time) {
             if (written.isCut()) {
                 throw new ValueException("has more than 9 digits after the second");
             }
-            if (ValueType.of(schema) == ValueType.INT64) {
+            if (ConnectTypes.valueType(schema) == ValueType.INT64) {
                 Times.requireFractionDigits(written.local().get(ChronoField.NANO_OF_SECOND), 3);
                 return format.instant(written).toEpochMilli();
             }
-            return ValueType.of(schema) == ValueType.DATE ? written.local() : format.instant(written);
+            return ConnectTypes.valueType(schema) == ValueType.DATE ? written.local() : format.instant(written);
         } catch (MalformedRowException e) {
             throw new ValueException(e.reason());
         } catch (ArithmeticException e) {

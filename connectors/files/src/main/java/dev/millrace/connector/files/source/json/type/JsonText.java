@@ -3,8 +3,8 @@ package dev.millrace.connector.files.source.json.type;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.Unicode;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Unicode;
 import java.io.IOException;
 import java.io.StringWriter;
 

@@ -2,7 +2,7 @@ package dev.millrace.connector.files.source.json.type;
 
 import com.fasterxml.jackson.core.JsonParser;
 import dev.millrace.connector.files.source.json.frame.Frame;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;

@@ -1,10 +1,10 @@
 package dev.millrace.connector.files.source.json.type;
 
 import com.fasterxml.jackson.core.JsonParser;
-import dev.millrace.connector.values.FieldSetter;
-import dev.millrace.connector.values.Fields;
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.ValueException;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.value.JsonReader;
 import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;

@@ -2,9 +2,9 @@ package dev.millrace.connector.files.source.json.type;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.values.JsonReader;
-import dev.millrace.connector.values.ValueException;
-import dev.millrace.connector.values.ValueText;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Base64;

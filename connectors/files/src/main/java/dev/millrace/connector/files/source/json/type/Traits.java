@@ -2,7 +2,7 @@ package dev.millrace.connector.files.source.json.type;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.NumberOutput;
-import dev.millrace.connector.values.Numbers;
+import dev.millrace.rows.value.Numbers;
 import java.io.IOException;
 
 /** The traits of a field's values, as bits. Values only add traits, and the traits decide the type. */

@@ -3,7 +3,7 @@ package dev.millrace.connector.files.source.json.frame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.values.JsonReader;
+import dev.millrace.rows.value.JsonReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;

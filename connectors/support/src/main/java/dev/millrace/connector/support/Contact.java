@@ -1,0 +1,81 @@
+package dev.millrace.connector.support;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plugin's contact with its system, as the metrics {@code outage} and {@code waiting-ms}. They show a worker the retries and waits
+ * that no call of the worker meets, such as those of a reading thread. Each thread or other party has its own entry. Thread-safe.
+ */
+public final class Contact {
+
+    private final Map<Object, String> errors = new ConcurrentHashMap<>();
+    private final Map<Object, Long> requestsNs = new ConcurrentHashMap<>();
+
+    /**
+     * Returns a contact that the worker sees, if it has metrics for plugins.
+     *
+     * @param ofContext a lambda; a method reference would fail on an older worker before this call
+     */
+    public static Contact shownIn(Supplier<@Nullable PluginMetrics> ofContext) {
+        var contact = new Contact();
+        PluginMetrics metrics;
+        try {
+            metrics = ofContext.get();
+        } catch (NoSuchMethodError | NoClassDefFoundError e) {
+            return contact; // Workers before Kafka 4.1 have none.
+        }
+        if (metrics != null) {
+            metrics.addMetric(
+                    metrics.metricName("outage", "The error that is being retried, or empty.", new LinkedHashMap<>()),
+                    (Gauge<String>) (config, nowMs) -> contact.outage());
+            metrics.addMetric(
+                    metrics.metricName(
+                            "waiting-ms", "The age of the oldest request without an answer.", new LinkedHashMap<>()),
+                    (Gauge<Long>) (config, nowMs) -> contact.waitingMs());
+        }
+        return contact;
+    }
+
+    /** Notes an error after which the party tries again. */
+    public void onRetry(Object party, String error) {
+        errors.put(party, error);
+    }
+
+    public void onSuccess(Object party) {
+        errors.remove(party);
+    }
+
+    /** Starts the party's wait for an answer. */
+    public void onRequest(Object party) {
+        requestsNs.put(party, System.nanoTime());
+    }
+
+    /** Starts the party's wait again, if it has one. */
+    public void onPartialAnswer(Object party) {
+        requestsNs.replace(party, System.nanoTime());
+    }
+
+    /** Ends the party's wait, whatever the outcome. */
+    public void onRequestEnd(Object party) {
+        requestsNs.remove(party);
+    }
+
+    /** Returns an error that is being retried, or an empty text. */
+    public String outage() {
+        return errors.values().stream().sorted().findFirst().orElse("");
+    }
+
+    public long waitingMs() {
+        long nowNs = System.nanoTime();
+        return requestsNs.values().stream()
+                .mapToLong(startNs -> TimeUnit.NANOSECONDS.toMillis(nowNs - startNs))
+                .reduce(0, Math::max);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.millrace.rows.connect;
+
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Maps Connect's schemas to types, and back. */
+public final class ConnectTypes {
+
+    private ConnectTypes() {}
+
+    /** Returns a schema's logical type; null without one, or when a transform has kept the name for another type. */
+    public static @Nullable LogicalType logicalType(@Nullable Schema schema) {
+        if (schema == null || schema.name() == null) {
+            return null;
+        }
+        LogicalType type = LogicalType.of(schema.name(), schema.version() != null);
+        return type != null && type.carrier() == carrier(schema) ? type : null;
+    }
+
+    public static ValueType valueType(Schema schema) {
+        LogicalType logical = logicalType(schema);
+        return logical == null ? carrier(schema) : logical.valueType();
+    }
+
+    /** Starts the schema of a logical type. A {@link LogicalType#CONNECT_DECIMAL} has the scale 0. */
+    public static SchemaBuilder builder(LogicalType type) {
+        if (type == LogicalType.CONNECT_DECIMAL) {
+            return Decimal.builder(0);
+        }
+        SchemaBuilder schema =
+                SchemaBuilder.type(Schema.Type.valueOf(type.carrier().name())).name(type.schemaName());
+        if (type == LogicalType.VARIABLE_SCALE_DECIMAL) {
+            schema.field(LogicalType.SCALE, Schema.INT32_SCHEMA).field(LogicalType.DIGITS, Schema.BYTES_SCHEMA);
+        }
+        return type.hasVersion() ? schema.version(1) : schema;
+    }
+
+    /** Returns the type of a schema, whatever its name. */
+    public static ValueType carrier(Schema schema) {
+        return switch (schema.type()) {
+            case BOOLEAN -> ValueType.BOOLEAN;
+            case INT8 -> ValueType.INT8;
+            case INT16 -> ValueType.INT16;
+            case INT32 -> ValueType.INT32;
+            case INT64 -> ValueType.INT64;
+            case FLOAT32 -> ValueType.FLOAT32;
+            case FLOAT64 -> ValueType.FLOAT64;
+            case STRING -> ValueType.STRING;
+            case BYTES -> ValueType.BYTES;
+            case ARRAY -> ValueType.ARRAY;
+            case MAP -> ValueType.MAP;
+            case STRUCT -> ValueType.STRUCT;
+        };
+    }
+}

@@ -1,0 +1,65 @@
+package dev.millrace.rows.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the column of a key that is a single value. The name travels in a header, since other bytes in the key would
+ * send a row's later records to another partition.
+ */
+public final class KeyColumn {
+
+    public static final String HEADER = "__key.column";
+
+    /** Connect's default header converter reads other names, such as 007 or null, as values of other types. */
+    private static final Pattern PLAIN = Pattern.compile("(?is)(?!true|false|null)[\\p{L}_].*");
+
+    private static final String QUOTE = "\"";
+
+    /** Such a key may equal a count, a sum or a flag by chance. */
+    private static final Pattern COMMON_VALUE = Pattern.compile("-?[0-9.]*|true|false");
+
+    private static final Pattern ID = Pattern.compile("(?i:(.*[^\\p{L}])?(id|key))|.*\\p{Ll}(Id|ID|Key)");
+
+    private KeyColumn() {}
+
+    /** Returns the only field of a value that repeats a key without a name; null if there is none. */
+    public static @Nullable String repeatedIn(Map<String, @Nullable Object> fields, Object key) {
+        String text = key.toString();
+        boolean needsId = COMMON_VALUE.matcher(text).matches();
+        List<String> equal = fields.entrySet().stream()
+                .filter(field ->
+                        field.getValue() != null && text.equals(field.getValue().toString()))
+                .map(Map.Entry::getKey)
+                .filter(name -> !needsId || ID.matcher(name).matches())
+                .toList();
+        return equal.size() == 1 ? equal.get(0) : null;
+    }
+
+    /** Returns the header for a column. A name that could be read as something other than text is in double quotes. */
+    public static Header header(String name) {
+        return new ConnectHeaders()
+                .addString(HEADER, PLAIN.matcher(name).matches() ? name : QUOTE + name + QUOTE)
+                .lastWithName(HEADER);
+    }
+
+    /** Returns the name that the record's source has given; null without one. */
+    public static @Nullable String of(ConnectRecord<?> record) {
+        Header header = record.headers().lastWithName(HEADER);
+        if (header == null || header.value() == null) {
+            return null;
+        }
+        String text = header.value() instanceof byte[] bytes
+                ? new String(bytes, UTF_8)
+                : header.value().toString();
+        boolean isQuoted = text.length() > 1 && text.startsWith(QUOTE) && text.endsWith(QUOTE);
+        return isQuoted ? text.substring(1, text.length() - 1) : text;
+    }
+}

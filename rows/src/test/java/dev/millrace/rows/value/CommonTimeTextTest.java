@@ -1,0 +1,44 @@
+package dev.millrace.rows.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.rows.ValueException;
+import java.time.temporal.Temporal;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CommonTimeTextTest {
+
+    private static final String CHARACTERS = "0123456789012345-+:.,TtZz /\u0663";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2024-02-29",
+                "0000-12-31 23:59:59",
+                "1900-02-28T00:00:00.5",
+                "2024-04-30 10:15:30.123456789Z",
+                "2024-03-01 10:15:30.120-00:30",
+                "2024-03-01T10:15:30+17"
+            })
+    void agrees_with_the_patterns_on_a_form_and_its_mutations(String form) throws ValueException {
+        assertThat(CommonTimeText.parse(form)).isNotNull().isEqualTo(TimeText.parseAnyForm(form));
+        Random random = new Random(form.hashCode());
+        for (int i = 0; i < 5_000; i++) {
+            StringBuilder text = new StringBuilder(form);
+            for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
+                int start = random.nextInt(text.length() + 1);
+                int character = random.nextInt(CHARACTERS.length());
+                text.replace(
+                        start,
+                        start + Math.min(1, random.nextInt(4)),
+                        CHARACTERS.substring(character, character + Math.min(1, random.nextInt(4))));
+            }
+            Temporal common = CommonTimeText.parse(text.toString());
+            if (common != null) {
+                assertThat(common).as("%s", text).isEqualTo(TimeText.parseAnyForm(text.toString()));
+            }
+        }
+    }
+}

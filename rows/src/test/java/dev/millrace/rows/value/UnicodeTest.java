@@ -1,0 +1,23 @@
+package dev.millrace.rows.value;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.rows.ValueException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UnicodeTest {
+
+    @Test
+    void passes_whole_pairs() throws ValueException {
+        assertThat(Unicode.require("😀😀ü")).isEqualTo("😀😀ü");
+    }
+
+    @Test
+    void refuses_each_half_alone() {
+        for (String text : List.of("\uD83D", "\uDE00", "\uD83Dx", "\uDE00\uD83D", "\uD83D😀", "😀\uDE00")) {
+            assertThatThrownBy(() -> Unicode.require(text)).hasMessageContaining("half of a surrogate pair");
+        }
+    }
+}
