@@ -65,6 +65,8 @@ final class RecordDeserializer<T> implements Deserializer<T> {
             return (T) convert(decode(topic, headers, bytes));
         } catch (ValueException e) {
             throw new UnfitValueException(e);
+        } catch (StackOverflowError e) { // The stack may end before the limit of nesting.
+            throw new UnfitValueException("the value has too many levels for the thread's stack: use a list");
         }
     }
 

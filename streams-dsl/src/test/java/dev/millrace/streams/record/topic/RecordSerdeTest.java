@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -310,6 +311,21 @@ class RecordSerdeTest {
     void reads_a_type_that_contains_itself_and_json_in_a_text_field() {
         assertThat(value(Tree.class, "{\"id\":1,\"children\":\"[{\\\"id\\\":2,\\\"children\\\":[]}]\"}"))
                 .isEqualTo(new Tree(1, List.of(new Tree(2, List.of()))));
+    }
+
+    @Test
+    void a_value_that_is_too_deep_for_the_stack_is_a_bad_record() {
+        record Link(Optional<Link> next) {}
+        String deep = "{\"next\":".repeat(499) + "null" + "}".repeat(499);
+        value(Link.class, "{\"next\":{}}"); // Loads the classes.
+        var reading = new FutureTask<>(() -> value(Link.class, deep));
+
+        new Thread(null, reading, "small-stack", 1).start();
+
+        assertThatThrownBy(reading::get)
+                .cause()
+                .isInstanceOf(UnfitValueException.class)
+                .hasMessageContaining("stack");
     }
 
     @Test
