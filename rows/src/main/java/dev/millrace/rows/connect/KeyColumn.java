@@ -1,7 +1,5 @@
 package dev.millrace.rows.connect;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -52,13 +50,10 @@ public final class KeyColumn {
 
     /** Returns the name that the record's source has given; null without one. */
     public static @Nullable String of(ConnectRecord<?> record) {
-        Header header = record.headers().lastWithName(HEADER);
-        if (header == null || header.value() == null) {
+        String text = HeaderText.of(record, HEADER);
+        if (text == null) {
             return null;
         }
-        String text = header.value() instanceof byte[] bytes
-                ? new String(bytes, UTF_8)
-                : header.value().toString();
         boolean isQuoted = text.length() > 1 && text.startsWith(QUOTE) && text.endsWith(QUOTE);
         return isQuoted ? text.substring(1, text.length() - 1) : text;
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.connect.HeaderText;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ public final class TableHeader {
 
     /** Returns the name of the table that the record's topic stands for; null if the topic is that name. */
     public static @Nullable String of(ConnectRecord<?> record) {
-        String text = text(record, HEADER);
+        String text = HeaderText.of(record, HEADER);
         if (text == null) {
             return null;
         }
@@ -53,17 +54,6 @@ public final class TableHeader {
         return Stream.of(table, table.substring(table.lastIndexOf('.') + 1))
                 .map(TableHeader::plain)
                 .anyMatch(name -> topic.equalsIgnoreCase(name) || topic.equalsIgnoreCase(name + hash));
-    }
-
-    /** Returns the text of a header, whatever its converter has made of it; null without one. */
-    static @Nullable String text(ConnectRecord<?> record, String name) {
-        Header header = record.headers().lastWithName(name);
-        if (header == null || header.value() == null) {
-            return null;
-        }
-        return header.value() instanceof byte[] bytes
-                ? new String(bytes, UTF_8)
-                : header.value().toString();
     }
 
     /** Returns a name with an underscore for each character but a to z, A to Z and digits. */

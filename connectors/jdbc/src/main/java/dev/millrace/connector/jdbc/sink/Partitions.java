@@ -1,12 +1,12 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
-import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.rows.connect.TableDescription;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +67,7 @@ final class Partitions {
             Map<TopicPartition, RecordDigest> digests = new HashMap<>();
             for (List<SinkRecord> batch : digestsRecords ? batches : List.<List<SinkRecord>>of()) {
                 for (SinkRecord record : batch) {
-                    if (!rules.isIdempotent(record) && !TableDefinition.isAllOf(record)) {
+                    if (!rules.isIdempotent(record) && !TableDescription.isAllOf(record)) {
                         digests.merge(Progress.partition(record), RecordDigest.of(record.value()), RecordDigest::plus);
                     }
                 }

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
-import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
+import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ final class Restarts {
         }
 
         void add(SinkRecord record) {
-            if (!isComplete() && record.originalKafkaOffset() >= position.next() && !TableDefinition.isAllOf(record)) {
+            if (!isComplete() && record.originalKafkaOffset() >= position.next() && !TableDescription.isAllOf(record)) {
                 read = read.plus(RecordDigest.of(record.value()));
                 position = Mark.after(record);
                 if (config.rowRules().isIdempotent(record) || (isComplete() && !read.equals(expected))) {

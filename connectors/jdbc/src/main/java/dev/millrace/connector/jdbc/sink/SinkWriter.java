@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
@@ -12,6 +11,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.TableDescription;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -195,7 +195,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     private Item item(SinkRecord record) throws RowException {
-        if (TableDefinition.isAllOf(record)) {
+        if (TableDescription.isAllOf(record)) {
             rows.define(record);
             return new Item(record, null);
         }

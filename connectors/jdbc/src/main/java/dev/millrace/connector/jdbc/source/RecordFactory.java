@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.TableDefinition;
+import dev.millrace.rows.connect.TableDescription;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -52,7 +52,7 @@ final class RecordFactory {
         keys.addName(record.headers());
         addTableName(record);
         if (count++ < FIRST_RECORDS && declared != null && !declared.get().equals(row.schema())) {
-            record.headers().add(new TableDefinition(declared.get(), key).header());
+            record.headers().add(new TableDescription(declared.get(), key).header());
         }
         return record;
     }
@@ -61,7 +61,7 @@ final class RecordFactory {
     SourceRecord ofDefinition(Map<String, String> partition, Map<String, ?> offset, Schema columns) {
         SourceRecord record = new SourceRecord(partition, offset, topic.name(), null, null);
         addTableName(record);
-        record.headers().add(new TableDefinition(columns, key).header());
+        record.headers().add(new TableDescription(columns, key).header());
         return record;
     }
 

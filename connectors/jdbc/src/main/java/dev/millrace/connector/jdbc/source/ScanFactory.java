@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -90,7 +91,13 @@ final class ScanFactory {
         boolean enforcesTypes = session.dialect().enforcesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
         RowReader reader = new RowReader(
-                relation.table(), planner.keyColumns(), session.dialect(), config.types, relaxes, readsAsStored);
+                relation.table(),
+                planner.keyColumns(),
+                session.dialect(),
+                config.types,
+                relaxes,
+                readsAsStored,
+                UnaryOperator.identity());
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS);
         // For other targets, the first row is a better guess than a type that SQLite does not enforce.
         RecordFactory records = new RecordFactory(

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sink.row;
 
-import dev.millrace.connector.jdbc.database.TableDefinition;
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
@@ -8,6 +7,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,10 +102,10 @@ public final class RowMaker {
         return new Row(record.value() == null ? Row.Action.DELETE : rules.actionOf(record), target, values, null);
     }
 
-    /** Creates a missing table from the {@link TableDefinition} in a record, if it has one. */
+    /** Creates a missing table from the {@link TableDescription} in a record, if it has one. */
     public void define(SinkRecord record) throws RowException {
         try {
-            TableDefinition definition = TableDefinition.of(record);
+            TableDescription definition = TableDescription.of(record);
             if (definition != null) {
                 tables.createIfMissing(shapes.of(withSchemas(record, definition)));
             }
@@ -114,7 +114,7 @@ public final class RowMaker {
         }
     }
 
-    private static SinkRecord withSchemas(SinkRecord record, TableDefinition definition) {
+    private static SinkRecord withSchemas(SinkRecord record, TableDescription definition) {
         Schema columns = definition.columns();
         SchemaBuilder keyColumns = SchemaBuilder.struct();
         definition

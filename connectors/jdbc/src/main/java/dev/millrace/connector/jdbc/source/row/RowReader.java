@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -44,6 +45,7 @@ public final class RowReader {
     private final TypeMapping mapping;
     private final boolean relaxes;
     private final boolean readsAsStored;
+    private final UnaryOperator<Schema> described;
 
     /** Converters cache their work by the identity of a schema. */
     private final Map<List<Slot>, Shape> shapes = new HashMap<>();
@@ -59,6 +61,7 @@ public final class RowReader {
      * @param keyColumns tell rows apart, so a changed value could merge two rows in a target
      * @param relaxes whether the fields of all other columns are optional
      * @param readsAsStored whether values of SQLite keep their stored type, for a copy that mixes types too
+     * @param described adds what the catalog tells to the schema of rows
      */
     public RowReader(
             @Nullable TableName table,
@@ -66,7 +69,9 @@ public final class RowReader {
             SourceDialect dialect,
             TypeMapping mapping,
             boolean relaxes,
-            boolean readsAsStored) {
+            boolean readsAsStored,
+            UnaryOperator<Schema> described) {
+        this.described = described;
         this.readsAsStored = readsAsStored;
         this.relaxes = relaxes;
         this.table = table;
@@ -195,6 +200,7 @@ public final class RowReader {
             types.add(type);
             struct.field(column.name(), (column.optional() ? type.schema().optional() : type.schema()).build());
         }
-        return new Shape(slots, types, List.of(FieldSetter.of(struct.fields())), struct.build());
+        Schema schema = described.apply(struct.build());
+        return new Shape(slots, types, List.of(FieldSetter.of(schema.fields())), schema);
     }
 }
