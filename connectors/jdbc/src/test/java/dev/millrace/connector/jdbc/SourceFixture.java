@@ -37,10 +37,14 @@ abstract class SourceFixture {
 
     @BeforeEach
     final void connect() {
-        url = kind.newDatabase();
+        url = newDatabase();
         database = session(kind, url);
         warnings = new LoggedWarnings(JdbcSourceTask.class);
         source = new TestSource(url);
+    }
+
+    String newDatabase() {
+        return kind.newDatabase();
     }
 
     @AfterEach
