@@ -2,6 +2,8 @@ package dev.millrace.rows.connect;
 
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
+import java.util.Map;
+import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -55,5 +57,20 @@ public final class ConnectTypes {
             case MAP -> ValueType.MAP;
             case STRUCT -> ValueType.STRUCT;
         };
+    }
+
+    /** Returns a schema that differs in these two parts. */
+    public static Schema copy(Schema type, boolean optional, @Nullable Map<String, String> parameters) {
+        return new ConnectSchema(
+                type.type(),
+                optional,
+                type.defaultValue(),
+                type.name(),
+                type.version(),
+                type.doc(),
+                parameters,
+                type.type() == Schema.Type.STRUCT ? type.fields() : null,
+                type.type() == Schema.Type.MAP ? type.keySchema() : null,
+                type.type() == Schema.Type.MAP || type.type() == Schema.Type.ARRAY ? type.valueSchema() : null);
     }
 }

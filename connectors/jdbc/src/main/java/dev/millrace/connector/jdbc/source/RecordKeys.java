@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyColumn;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
@@ -34,16 +35,16 @@ final class RecordKeys {
         if (fields.isEmpty()) {
             return SchemaAndValue.NULL;
         }
-        if (fields.size() == 1) {
-            Object key = value.get(fields.get(0));
-            return new SchemaAndValue(value.schema().field(fields.get(0)).schema(), key);
-        }
         if (!value.schema().equals(valueSchema)) {
             SchemaBuilder struct = SchemaBuilder.struct();
-            fields.forEach(
-                    field -> struct.field(field, value.schema().field(field).schema()));
+            fields.forEach(field -> struct.field(
+                    field,
+                    DefinedTable.withoutDefinition(value.schema().field(field).schema())));
             valueSchema = value.schema();
-            keySchema = struct.build();
+            keySchema = fields.size() == 1 ? struct.fields().get(0).schema() : struct.build();
+        }
+        if (fields.size() == 1) {
+            return new SchemaAndValue(keySchema, value.get(fields.get(0)));
         }
         Struct key = new Struct(keySchema);
         for (String field : fields) {

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -46,6 +45,7 @@ final class ScanFactory {
     private final Consumer<List<SourceRecord>> batches;
     private final InstantSource clock;
     private final Instant taskStart;
+    private final TableDefinitions definitions;
     private final RemainingRows remaining = new RemainingRows();
 
     /** Ahead of the stored offsets, for a table that disappears and comes back. */
@@ -66,6 +66,11 @@ final class ScanFactory {
         this.batches = batches;
         this.clock = clock;
         this.taskStart = clock.instant();
+        this.definitions = new TableDefinitions(config, session.database());
+    }
+
+    TableDefinitions definitions() {
+        return definitions;
     }
 
     /**
@@ -97,7 +102,7 @@ final class ScanFactory {
                 config.types,
                 relaxes,
                 readsAsStored,
-                UnaryOperator.identity());
+                definitions.of(table, topic.name()));
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS);
         // For other targets, the first row is a better guess than a type that SQLite does not enforce.
         RecordFactory records = new RecordFactory(

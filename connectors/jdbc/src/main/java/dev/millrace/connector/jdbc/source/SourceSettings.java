@@ -45,6 +45,7 @@ public final class SourceSettings {
     static final String TOPIC_PREFIX = "topic.prefix";
     static final String TOPIC_FORMAT = "topic.name.format";
     static final String TABLE_HEADER = "table.name.header";
+    static final String TABLE_DESCRIPTION = "table.description";
     static final String TABLE_DEFINITIONS = "table.definition.header";
     static final String MIXED_TYPES = "mixed.types";
     static final String PK_MODE = "pk.mode";
@@ -242,6 +243,12 @@ public final class SourceSettings {
                         false,
                         Importance.LOW,
                         "Whether a table's columns travel in a header, so that the JDBC sink creates empty tables too. An empty table then has one record without key and value.")
+                .define(
+                        TABLE_DESCRIPTION,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether the schema of a table's rows tells its own types, defaults, keys, indexes and sequences, for the JDBC sink.")
                 .define(
                         MIXED_TYPES,
                         ConfigDef.Type.BOOLEAN,

@@ -75,6 +75,7 @@ final class TableDiscovery {
         if (config.mode == SourceConfig.Mode.AUTO && config.isIncremental() && config.query == null) {
             warnOfUnfollowedTables();
         }
+        factory.definitions().report();
         started = true;
     }
 
@@ -162,6 +163,7 @@ final class TableDiscovery {
         }
         List<QualifiedName> all = config.tables.candidates(found);
         List<QualifiedName> selected = config.tables.select(found);
+        factory.definitions().onSearch(found, selected);
         List<String> missing = config.tables.missing(all);
         if (selected.isEmpty()) {
             String known = "the database has " + listed(all);

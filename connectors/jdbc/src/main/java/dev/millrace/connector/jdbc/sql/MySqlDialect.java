@@ -277,4 +277,10 @@ public final class MySqlDialect implements Dialect {
                         .replaceFirst(" at row \\d+$", ""));
         };
     }
+
+    /** Returns a type in which only equal texts are equal; utf8mb4_bin ignores blanks at the end. Each server reads one comment. */
+    public static String exactText(long length) {
+        return "VARCHAR(" + length
+                + ") CHARACTER SET utf8mb4 /*M!100202 COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */";
+    }
 }

@@ -28,10 +28,6 @@ final class MySqlTypes implements SqlTypes {
     private static final int YEAR_MAX = 9999;
     private static final Pattern DATE_DIGITS = Pattern.compile("\\d{8}");
 
-    /** In these collations, only equal texts are equal; utf8mb4_bin ignores blanks at the end. Each server reads one comment. */
-    private static final String EXACT_COLLATION =
-            "/*M!100202 COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */";
-
     /** TIMESTAMP is a moment, DATETIME a local time. */
     @Override
     public ColumnType existing(String declaration) {
@@ -77,8 +73,7 @@ final class MySqlTypes implements SqlTypes {
             case BOOLEAN -> "BOOLEAN";
             case STRING, UUID, INTERVAL, TIME_WITH_ZONE ->
                 column.key()
-                        ? "VARCHAR(" + keyBytes(keys) / CHARACTER_BYTES_MAX + ") CHARACTER SET utf8mb4 "
-                                + EXACT_COLLATION
+                        ? MySqlDialect.exactText(keyBytes(keys) / CHARACTER_BYTES_MAX)
                         : "LONGTEXT CHARACTER SET utf8mb4";
             case BYTES -> column.key() ? "VARBINARY(" + keyBytes(keys) + ")" : "LONGBLOB";
             case DECIMAL ->

@@ -1,0 +1,216 @@
+package dev.millrace.connector.jdbc.definition;
+
+import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.MySqlDialect;
+import dev.millrace.connector.jdbc.sql.PostgresDialect;
+import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.Sequence;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of one kind of database, and its statements for definitions. Standard SQL is here. */
+public abstract class Engine {
+
+    /** The parts of a table that its catalog has. */
+    public record Found(String options, List<ColumnDefinition> columns, List<Constraint> constraints) {}
+
+    final Dialect dialect;
+    final SqlTokens.Syntax syntax;
+    private final String name;
+
+    Engine(String name, Dialect dialect, SqlTokens.Syntax syntax) {
+        this.name = name;
+        this.dialect = dialect;
+        this.syntax = syntax;
+    }
+
+    public static Engine of(Dialect dialect) {
+        if (dialect instanceof PostgresDialect) {
+            return new PostgresEngine(dialect);
+        }
+        if (dialect instanceof MySqlDialect) {
+            return new MySqlEngine(dialect);
+        }
+        return dialect instanceof SqliteDialect ? new SqliteEngine(dialect) : new H2Engine(dialect);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
+
+    public Fragments fragments() {
+        return new Fragments(syntax);
+    }
+
+    /**
+     * Reads a table, within a transaction.
+     *
+     * @param table as the catalog names it
+     * @param omissions gets the parts that a definition can't hold
+     */
+    public abstract Found read(Handle handle, TableName table, Omissions omissions);
+
+    /** Adds the routines and other objects of these tables' schemas that belong to no table. */
+    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {}
+
+    /** Returns the schema that a new database has; null in an engine without schemas. */
+    public @Nullable String usualSchema() {
+        return null;
+    }
+
+    /** Returns a table's schema for a definition. */
+    public String schemaOf(TableName table) {
+        return table.parts().size() > 1
+                ? unlessUsual(table.parts().get(table.parts().size() - 2))
+                : "";
+    }
+
+    String unlessUsual(String schema) {
+        return usualSchema() == null || schema.equals(usualSchema()) ? "" : schema;
+    }
+
+    /** Returns text that no other database has; empty in an engine without schemas. */
+    public String databaseId(Handle handle) {
+        return "";
+    }
+
+    /** Returns text that changes when a table is dropped and created again; empty if the catalog has none. */
+    public String tableId(Handle handle, TableName table) {
+        return "";
+    }
+
+    public boolean columnsIgnoreCase() {
+        return false;
+    }
+
+    /** Returns whether text is harmless as the options of a table. */
+    public boolean areOptions(String sql) {
+        return sql.isEmpty();
+    }
+
+    /** Returns the options for a table that can't have its own. */
+    public String plainOptions() {
+        return "";
+    }
+
+    /** Returns whether checks and foreign keys can only be a part of CREATE TABLE. */
+    public boolean addsConstraints() {
+        return true;
+    }
+
+    /** Returns whether a row without its parent is refused. */
+    public boolean enforcesForeignKeys(Handle handle) {
+        return true;
+    }
+
+    public String defaultClause(String expression) {
+        return " DEFAULT (" + expression + ")";
+    }
+
+    public String currentTimestamp() {
+        return "CURRENT_TIMESTAMP";
+    }
+
+    /** Returns the type that an indexed text column needs; null if the usual one will do. */
+    public @Nullable String indexedText(long length) {
+        return null;
+    }
+
+    /** Returns a column as a part of an index that need not be unique. */
+    public String indexPart(TableColumn column) {
+        return dialect.quote(column.name());
+    }
+
+    /**
+     * Returns the clause that numbers new rows; null if this column can't have one.
+     *
+     * @param own whether the sequence is of this engine, and keeps its name
+     * @param key the table's primary key
+     */
+    public abstract @Nullable String sequenceClause(String column, Sequence sequence, boolean own, List<String> key);
+
+    /** Returns the text after the last column of the primary key. */
+    public String keySuffix(Sequence own) {
+        return "";
+    }
+
+    /** Creates the types that a column needs, unless they exist. Returns the names of the new ones. */
+    public List<String> createTypes(Handle handle, ColumnDefinition column) {
+        return List.of();
+    }
+
+    /** Returns the statement that creates a sequence before its table; null if its clause does. */
+    public @Nullable String createSequence(Sequence own) {
+        return null;
+    }
+
+    /** Returns the statement that gives a sequence to its column; null if none is needed. */
+    public @Nullable String attachSequence(TableName table, String column, Sequence own) {
+        return null;
+    }
+
+    /** Makes the next number of a column's sequence higher than this one, unless it is. */
+    public abstract void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last);
+
+    /** Adds a label to a type if that is one of these enums and lacks it. Returns whether it has. */
+    public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes) {
+        return false;
+    }
+
+    /** Gives a column another type, which holds all its values. */
+    public abstract void widen(Handle handle, TableName table, TableColumn column, String type);
+
+    /** Runs a statement in which a question mark is no parameter. */
+    public static void execute(Handle handle, String sql) {
+        try (Statement statement = handle.getConnection().createStatement()) {
+            statement.setEscapeProcessing(false);
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw new ConnectionException(e);
+        }
+    }
+
+    /** Adds the rows of a query, each with a kind and a name. */
+    static void addAll(Query query, Omissions omissions) {
+        query.map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(row -> omissions.add(row.getKey(), row.getValue()));
+    }
+
+    static String text(ResultSet row, int column) throws SQLException {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    /** Returns the names in a list of columns; none if it has an expression. A prefix's length and an order are ignored. */
+    List<String> plainColumns(String list) {
+        List<String> names = new ArrayList<>();
+        for (String item : SqlTokens.items(list, syntax)) {
+            List<Token> tokens = SqlTokens.of(item, syntax);
+            if (tokens.isEmpty()
+                    || tokens.get(0).isGroup()
+                    || !tokens.stream().skip(1).allMatch(token -> token.text().matches("(?i)ASC|DESC|\\(\\d+\\)"))) {
+                return List.of();
+            }
+            names.add(tokens.get(0).name());
+        }
+        return names;
+    }
+}

@@ -1,0 +1,351 @@
+package dev.millrace.connector.jdbc.definition;
+
+import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.ColumnDefinition.UserType;
+import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.Sequence;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of PostgreSQL, from version 12. Names in its SQL lack their schema if that is public. */
+final class PostgresEngine extends Engine {
+
+    private static final String COLUMNS = """
+            SELECT a.attname, format_type(a.atttypid, a.atttypmod), a.atttypid,
+              CASE WHEN a.atttypid IN (1042, 1043) AND a.atttypmod > 4 THEN a.atttypmod - 4 END,
+              (SELECT 'COLLATE ' || quote_ident(c.collname) FROM pg_collation c WHERE c.oid = a.attcollation AND c.oid <> t.typcollation),
+              a.attnotnull, CASE WHEN a.attgenerated = '' THEN pg_get_expr(d.adbin, d.adrelid) END,
+              CASE WHEN a.attidentity = 'a' THEN 'IDENTITY_ALWAYS' WHEN a.attidentity = 'd' THEN 'IDENTITY'
+                WHEN s.oid = o.objid THEN 'OWNED' ELSE 'SHARED' END,
+              n.nspname, s.relname,
+              CASE WHEN a.attidentity = '' THEN 'AS ' || format_type(q.seqtypid, NULL) || ' ' ELSE '' END
+                || format('START WITH %s INCREMENT BY %s MINVALUE %s MAXVALUE %s CACHE %s', q.seqstart, q.seqincrement, q.seqmin, q.seqmax, q.seqcache)
+                || CASE WHEN q.seqcycle THEN ' CYCLE' ELSE '' END,
+              CASE WHEN has_sequence_privilege(s.oid, 'SELECT, USAGE') THEN pg_sequence_last_value(s.oid) END
+            FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
+            LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
+            LEFT JOIN LATERAL (
+              SELECT min(p.objid) AS objid FROM pg_depend p JOIN pg_sequence ON seqrelid = p.objid
+              WHERE p.classid = 'pg_class'::regclass AND p.refclassid = 'pg_class'::regclass AND p.refobjid = a.attrelid AND p.refobjsubid = a.attnum) o ON TRUE
+            LEFT JOIN LATERAL (
+              SELECT min(p.refobjid) AS objid FROM pg_depend p JOIN pg_sequence ON seqrelid = p.refobjid
+              WHERE p.classid = 'pg_attrdef'::regclass AND p.objid = d.oid AND p.refclassid = 'pg_class'::regclass
+                AND pg_get_expr(d.adbin, d.adrelid) ~ '^nextval[(].*::regclass[)]$') u ON TRUE
+            LEFT JOIN pg_class s ON s.oid = CASE WHEN a.attidentity = '' THEN u.objid ELSE o.objid END
+            LEFT JOIN pg_namespace n ON n.oid = s.relnamespace LEFT JOIN pg_sequence q ON q.seqrelid = s.oid
+            WHERE a.attrelid = ?::regclass AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum""";
+
+    /** The types that a type consists of, the innermost first. Those of extensions come with these. */
+    private static final String USER_TYPES = """
+            WITH RECURSIVE needed (id, depth) AS (
+              SELECT ?::oid, 0
+              UNION
+              SELECT p.id, depth + 1 FROM needed JOIN pg_type t ON t.oid = needed.id, LATERAL (
+                SELECT t.typbasetype UNION SELECT t.typelem UNION SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid AND attnum > 0) p (id))
+            SELECT t.typtype = 'd', n.nspname, t.typname, 'AS ' || CASE t.typtype
+              WHEN 'e' THEN 'ENUM (' || coalesce((SELECT string_agg('''' || replace(enumlabel, '''', '''''') || '''', ', ' ORDER BY enumsortorder) FROM pg_enum WHERE enumtypid = t.oid), '') || ')'
+              WHEN 'c' THEN '(' || coalesce((SELECT string_agg(quote_ident(attname) || ' ' || format_type(atttypid, atttypmod), ', ' ORDER BY attnum)
+                FROM pg_attribute WHERE attrelid = t.typrelid AND attnum > 0 AND NOT attisdropped), '') || ')'
+              ELSE concat(format_type(t.typbasetype, t.typtypmod),
+                (SELECT ' COLLATE ' || quote_ident(c.collname) FROM pg_collation c, pg_type b WHERE b.oid = t.typbasetype AND c.oid = t.typcollation AND c.oid <> b.typcollation),
+                ' DEFAULT ' || pg_get_expr(t.typdefaultbin, 0), CASE WHEN t.typnotnull THEN ' NOT NULL' END,
+                (SELECT string_agg(' CONSTRAINT ' || quote_ident(conname) || ' ' || regexp_replace(pg_get_constraintdef(oid), ' NOT VALID$', ''), '' ORDER BY conname)
+                 FROM pg_constraint WHERE contypid = t.oid AND contype = 'c' AND convalidated)) END
+            FROM (SELECT id, max(depth) AS depth FROM needed GROUP BY id) d JOIN pg_type t ON t.oid = d.id JOIN pg_namespace n ON n.oid = t.typnamespace
+            WHERE (t.typtype IN ('e', 'd') OR EXISTS (SELECT 1 FROM pg_class WHERE oid = t.typrelid AND relkind = 'c'))
+              AND n.nspname NOT IN ('pg_catalog', 'information_schema')
+              AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = 'pg_type'::regclass AND objid = t.oid AND deptype = 'e')
+            ORDER BY d.depth DESC""";
+
+    private static final String CONSTRAINTS = """
+            SELECT CASE k.contype WHEN 'p' THEN 'PRIMARY_KEY' WHEN 'u' THEN 'UNIQUE_KEY' WHEN 'f' THEN 'FOREIGN_KEY' ELSE 'CHECK' END,
+              k.conname, pg_get_constraintdef(k.oid), n.nspname, p.relname
+            FROM pg_constraint k LEFT JOIN pg_class p ON p.oid = k.confrelid LEFT JOIN pg_namespace n ON n.oid = p.relnamespace
+            WHERE k.conrelid = ?::regclass AND k.contype IN ('p', 'u', 'f', 'c', 'x')
+              AND NOT EXISTS (SELECT 1 FROM pg_constraint o WHERE o.oid = k.conparentid AND o.conrelid = k.conrelid)
+            UNION ALL
+            SELECT CASE WHEN i.indisunique THEN 'UNIQUE_INDEX' ELSE 'INDEX' END, c.relname, pg_get_indexdef(i.indexrelid), NULL, NULL
+            FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid
+            WHERE i.indrelid = ?::regclass AND i.indisvalid
+              AND NOT EXISTS (SELECT 1 FROM pg_constraint WHERE conrelid = i.indrelid AND conindid = i.indexrelid AND contype <> 'f')
+            ORDER BY 2""";
+
+    private static final String OMITTED = """
+            SELECT o.* FROM pg_class c, LATERAL (
+              SELECT 'trigger', tgname::text FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal
+              UNION ALL SELECT 'rule', rulename FROM pg_rewrite WHERE ev_class = c.oid AND rulename <> '_RETURN'
+              UNION ALL SELECT 'policy', polname FROM pg_policy WHERE polrelid = c.oid
+              UNION ALL SELECT 'row security of', c.relname WHERE c.relrowsecurity
+              UNION ALL SELECT 'partitioning of', c.relname WHERE c.relkind = 'p'
+              UNION ALL SELECT 'partition, with its indexes and keys,', relid::text FROM pg_partition_tree(c.oid) WHERE level > 0
+              UNION ALL SELECT 'inheritance of', c.relname FROM pg_inherits WHERE inhrelid = c.oid
+              UNION ALL SELECT 'expression of generated column', c.relname || '.' || attname FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+              UNION ALL SELECT 'comments of', c.relname FROM pg_description WHERE classoid = 'pg_class'::regclass AND objoid = c.oid
+              UNION ALL SELECT 'privileges on', c.relname WHERE c.relacl IS NOT NULL
+              UNION ALL SELECT 'storage settings of', c.relname WHERE c.reloptions IS NOT NULL OR c.relpersistence = 'u' OR c.reltablespace <> 0
+              UNION ALL SELECT 'replica identity of', c.relname WHERE c.relkind IN ('r', 'p') AND c.relreplident <> 'd'
+              UNION ALL SELECT 'statistics', stxname FROM pg_statistic_ext WHERE stxrelid = c.oid) o
+            WHERE c.oid = ?::regclass""";
+
+    private static final String OTHERS = """
+            SELECT o.kind, o.name FROM (
+              SELECT CASE prokind WHEN 'a' THEN 'aggregate' WHEN 'p' THEN 'procedure' ELSE 'function' END, proname, pronamespace, oid, 'pg_proc'::regclass FROM pg_proc
+              UNION ALL SELECT 'extension', extname, extnamespace, oid, 'pg_extension'::regclass FROM pg_extension
+              UNION ALL SELECT 'sequence', relname, relnamespace, oid, 'pg_class'::regclass FROM pg_class s WHERE relkind = 'S'
+                AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE refobjid = s.oid AND classid = 'pg_attrdef'::regclass)
+              UNION ALL SELECT 'type', typname, typnamespace, oid, 'pg_type'::regclass FROM pg_type t
+                WHERE (typtype IN ('e', 'd', 'r') OR EXISTS (SELECT 1 FROM pg_class WHERE oid = typrelid AND relkind = 'c'))
+                AND (typtype = 'r' OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE refclassid = 'pg_type'::regclass AND refobjid IN (t.oid, t.typarray)
+                  AND deptype = 'n' AND classid IN ('pg_class'::regclass, 'pg_type'::regclass)))) o (kind, name, namespace, id, class)
+            JOIN pg_namespace n ON n.oid = o.namespace
+            WHERE n.nspname = ? AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = o.class AND objid = o.id AND deptype IN ('e', 'i'))
+            ORDER BY 1, 2""";
+
+    /** Those of lower numbers come with the server. */
+    private static final long FIRST_USER_OID = 16_384;
+
+    private static final Pattern SEQUENCE_OPTIONS = Pattern.compile("[A-Za-z0-9 ]*+(?:-\\d[A-Za-z0-9 ]*+){0,5}");
+
+    private record Attribute(long type, Function<List<UserType>, ColumnDefinition> definition) {}
+
+    PostgresEngine(Dialect dialect) {
+        super("postgresql", dialect, new SqlTokens.Syntax("'\"", false));
+    }
+
+    @Override
+    public Found read(Handle handle, TableName table, Omissions omissions) {
+        String name = handle.select("SELECT ?::regclass::oid", dialect.quote(table))
+                .mapTo(String.class)
+                .one();
+        execute(handle, "SET LOCAL search_path = public");
+        List<ColumnDefinition> columns = new ArrayList<>();
+        for (Attribute attribute : handle.select(COLUMNS, name)
+                .map((row, context) -> attribute(row))
+                .list()) {
+            columns.add(attribute.definition().apply(userTypes(handle, attribute.type())));
+        }
+        addAll(handle.select(OMITTED, name), omissions);
+        return new Found(
+                "",
+                columns,
+                handle.select(CONSTRAINTS, name, name)
+                        .map((row, context) -> constraint(row))
+                        .list());
+    }
+
+    private Attribute attribute(ResultSet row) throws SQLException {
+        String name = text(row, 1);
+        String type = text(row, 2);
+        long length = row.getLong(4);
+        String collation = text(row, 5);
+        boolean required = row.getBoolean(6);
+        Sequence sequence = row.getString(10) == null
+                ? null
+                : new Sequence(
+                        Sequence.Kind.valueOf(text(row, 8)),
+                        unlessUsual(text(row, 9)),
+                        text(row, 10),
+                        text(row, 11),
+                        row.getLong(12));
+        String defaultValue = sequence == null ? text(row, 7) : "";
+        return new Attribute(
+                row.getLong(3),
+                types -> new ColumnDefinition(
+                        name, type, length, collation, required, defaultValue, "", sequence, types));
+    }
+
+    private List<UserType> userTypes(Handle handle, long type) {
+        return type < FIRST_USER_OID
+                ? List.of()
+                : handle.select(USER_TYPES, type)
+                        .map((row, context) ->
+                                new UserType(row.getBoolean(1), unlessUsual(text(row, 2)), text(row, 3), text(row, 4)))
+                        .list();
+    }
+
+    private Constraint constraint(ResultSet row) throws SQLException {
+        Constraint.Kind kind = Constraint.Kind.valueOf(text(row, 1));
+        String name = text(row, 2);
+        String sql = text(row, 3);
+        List<Token> tokens = SqlTokens.of(sql, syntax);
+        List<Token> lists = tokens.stream().filter(Token::isGroup).toList();
+        List<String> columns = kind == Constraint.Kind.CHECK
+                ? List.of()
+                : plainColumns(lists.get(0).inside());
+        return switch (kind) {
+            case FOREIGN_KEY ->
+                new Constraint(
+                        kind,
+                        name,
+                        columns,
+                        sql.substring(lists.get(1).end()).strip(),
+                        new Constraint.Parent(
+                                unlessUsual(text(row, 4)),
+                                text(row, 5),
+                                plainColumns(lists.get(1).inside())));
+            case INDEX, UNIQUE_INDEX -> {
+                int using = SqlTokens.indexOf(tokens, "USING");
+                boolean isPlain = tokens.get(using + 1).is("btree")
+                        && (kind == Constraint.Kind.INDEX || SqlTokens.indexOf(tokens, "WHERE") < 0);
+                yield new Constraint(
+                        kind,
+                        name,
+                        isPlain ? columns : List.of(),
+                        sql.substring(tokens.get(using).start()),
+                        null);
+            }
+            default -> new Constraint(kind, name, columns, sql, null);
+        };
+    }
+
+    @Override
+    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {
+        schemas.forEach(schema -> addAll(handle.select(OTHERS, schema), omissions));
+    }
+
+    @Override
+    public String usualSchema() {
+        return "public";
+    }
+
+    /** A server that was restored from another's files has the same identifiers, and another start. */
+    @Override
+    public String databaseId(Handle handle) {
+        return handle.select("SELECT extract(epoch FROM pg_postmaster_start_time()) || '/' || current_database()")
+                .mapTo(String.class)
+                .one();
+    }
+
+    @Override
+    public String tableId(Handle handle, TableName table) {
+        return handle.select("SELECT coalesce(to_regclass(?)::oid::text, '')", dialect.quote(table))
+                .mapTo(String.class)
+                .one();
+    }
+
+    @Override
+    public String sequenceClause(String column, Sequence sequence, boolean own, List<String> key) {
+        String identity = " GENERATED " + (sequence.kind() == Sequence.Kind.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT")
+                + " AS IDENTITY";
+        if (!own || !SEQUENCE_OPTIONS.matcher(sequence.options()).matches()) {
+            return identity;
+        }
+        return isDefault(sequence)
+                ? " DEFAULT nextval(" + literal(nameOf(sequence)) + ")"
+                : identity + " (SEQUENCE NAME " + nameOf(sequence) + " " + sequence.options() + ")";
+    }
+
+    private static boolean isDefault(Sequence sequence) {
+        return (sequence.kind() == Sequence.Kind.OWNED || sequence.kind() == Sequence.Kind.SHARED)
+                && SEQUENCE_OPTIONS.matcher(sequence.options()).matches();
+    }
+
+    @Override
+    public @Nullable String createSequence(Sequence own) {
+        return isDefault(own) ? "CREATE SEQUENCE IF NOT EXISTS " + nameOf(own) + " " + own.options() : null;
+    }
+
+    @Override
+    public @Nullable String attachSequence(TableName table, String column, Sequence own) {
+        return own.kind() == Sequence.Kind.OWNED && isDefault(own)
+                ? "ALTER SEQUENCE " + nameOf(own) + " OWNED BY " + dialect.quote(table) + "." + dialect.quote(column)
+                : null;
+    }
+
+    @Override
+    public List<String> createTypes(Handle handle, ColumnDefinition column) {
+        List<String> created = new ArrayList<>();
+        for (UserType type : column.userTypes()) {
+            String name = qualified(type.schema(), type.name());
+            if (type.sql().startsWith("AS ")
+                    && fragments().isHarmless(type.sql())
+                    && typeId(handle, name).isEmpty()) {
+                if (!type.schema().isEmpty()
+                        && handle.select("SELECT to_regnamespace(?) IS NULL", dialect.quote(type.schema()))
+                                .mapTo(Boolean.class)
+                                .one()) {
+                    execute(handle, "CREATE SCHEMA " + dialect.quote(type.schema()));
+                }
+                execute(handle, "CREATE " + (type.isDomain() ? "DOMAIN " : "TYPE ") + name + " " + type.sql());
+                created.add(typeId(handle, name));
+            }
+        }
+        return created;
+    }
+
+    private static String typeId(Handle handle, String name) {
+        return handle.select("SELECT coalesce(to_regtype(?)::oid::text, '')", name)
+                .mapTo(String.class)
+                .one();
+    }
+
+    @Override
+    public void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last) {
+        handle.select(
+                        """
+                        SELECT setval(seqrelid, ?) FROM pg_sequence WHERE seqrelid = ?::regclass AND seqincrement > 0
+                          AND coalesce(pg_sequence_last_value(seqrelid), seqstart - 1) < ?""",
+                        last,
+                        qualified(sequence.schema().isEmpty() ? usualSchema() : sequence.schema(), sequence.name()),
+                        last)
+                .mapTo(Long.class)
+                .list();
+    }
+
+    @Override
+    public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes) {
+        boolean lacksIt = ownTypes.contains(typeId(handle, type)) && lacksLabel(handle, type, label);
+        if (lacksIt) {
+            execute(handle, "ALTER TYPE " + type + " ADD VALUE IF NOT EXISTS " + literal(label));
+        }
+        return lacksIt;
+    }
+
+    private static boolean lacksLabel(Handle handle, String type, String label) {
+        return handle.select(
+                        "SELECT typtype = 'e' AND NOT EXISTS (SELECT 1 FROM pg_enum WHERE enumtypid = t.oid AND enumlabel = ?)"
+                                + " FROM pg_type t WHERE t.oid = ?::regtype",
+                        label,
+                        type)
+                .mapTo(Boolean.class)
+                .one();
+    }
+
+    /** By way of its text, the real 9.8 stays 9.8. Without USING, a longer varchar does not rewrite the table. */
+    @Override
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        String name = dialect.quote(column.name());
+        boolean toText = dialect.types().existing(type).kind() == ColumnType.Kind.TEXT;
+        String using =
+                switch (column.type().kind()) {
+                    case BOOLEAN -> toText ? "" : " USING " + name + "::integer";
+                    case FLOAT32 -> " USING " + name + "::text::" + type;
+                    default -> "";
+                };
+        execute(handle, "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name + " TYPE " + type + using);
+    }
+
+    private String nameOf(Sequence sequence) {
+        return qualified(sequence.schema(), sequence.name());
+    }
+
+    private String qualified(String schema, String name) {
+        return dialect.quote(TableName.in(schema.isEmpty() ? null : schema, name));
+    }
+
+    private static String literal(String text) {
+        return "E'" + text.replace("\\", "\\\\").replace("'", "''") + "'";
+    }
+}

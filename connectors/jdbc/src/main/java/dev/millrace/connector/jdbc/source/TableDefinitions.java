@@ -1,0 +1,182 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.Sequence;
+import dev.millrace.rows.table.TableDefinition;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds the definitions of tables to the schemas of their rows, and lists what a copy leaves out. Reading thread only. */
+final class TableDefinitions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableDefinitions.class);
+
+    private final SourceConfig config;
+    private final Database database;
+    private final Engine engine;
+    private final Omissions omissions = new Omissions();
+    private List<QualifiedName> selected = List.of();
+
+    TableDefinitions(SourceConfig config, Database database) {
+        this.config = config;
+        this.database = database;
+        this.engine = Engine.of(config.connection.dialect());
+    }
+
+    /** Takes the tables that a search has found, with their types, and those that are read. */
+    void onSearch(Map<QualifiedName, String> found, List<QualifiedName> selected) {
+        boolean isFirst = this.selected.isEmpty();
+        this.selected = selected;
+        if (!isFirst || selected.isEmpty() || config.mode != SourceConfig.Mode.AUTO || !config.owns(selected.get(0))) {
+            return;
+        }
+        found.forEach((table, type) -> {
+            if (type.matches("(MATERIALIZED )?VIEW|FOREIGN TABLE")
+                    && !selected.contains(table)
+                    && !config.tables.select(Map.of(table, "TABLE")).isEmpty()) {
+                omissions.add(type.toLowerCase(Locale.ROOT), name(table.name()));
+            }
+        });
+        if (isOn() && !selected.stream().allMatch(config.tables::names)) {
+            Set<String> schemas = selected.stream()
+                    .map(table -> table.name().parts())
+                    .filter(parts -> parts.size() > 1)
+                    .map(parts -> parts.get(0))
+                    .collect(Collectors.toCollection(TreeSet::new));
+            orElse(false, "the routines", handle -> {
+                engine.addOthers(handle, schemas, omissions);
+                return true;
+            });
+        }
+    }
+
+    private boolean isOn() {
+        return config.getBoolean(SourceSettings.TABLE_DESCRIPTION);
+    }
+
+    /** Returns the function that adds a table's definitions to a schema of its rows. */
+    UnaryOperator<Schema> of(@Nullable QualifiedName table, String topic) {
+        if (table == null || !isOn()) {
+            return UnaryOperator.identity();
+        }
+        return orElse(UnaryOperator.identity(), "the definition of " + name(table.name()), handle -> {
+            if (Catalog.find(
+                            handle.getConnection(),
+                            engine.dialect(),
+                            table.name(),
+                            Set.of("TABLE", "PARTITIONED TABLE"))
+                    == null) {
+                return defined(table.name(), topic, handle, new Engine.Found("", List.of(), List.of()))::addTo;
+            }
+            return defined(table.name(), topic, handle, engine.read(handle, table.name(), omissions))::addTo;
+        });
+    }
+
+    /** The rows can be copied without it, as from a server that only speaks the engine's protocol. */
+    private <T> T orElse(T otherwise, String what, HandleCallback<T, SQLException> read) {
+        try {
+            return database.describe(handle -> handle.inTransaction(read));
+        } catch (JdbiException e) {
+            if (database.isTransient(e)) {
+                throw e;
+            }
+            omissions.add("unreadable:", what + " (" + database.explain(e) + ")");
+            return otherwise;
+        }
+    }
+
+    private DefinedTable defined(TableName table, String topic, Handle handle, Engine.Found found) {
+        Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
+        found.columns().forEach(column -> columns.put(column.name(), kept(table, column)));
+        List<Constraint> constraints = found.constraints().stream()
+                .flatMap(constraint -> Stream.ofNullable(kept(table, constraint)))
+                .toList();
+        String schema = engine.schemaOf(table);
+        return new DefinedTable(
+                new TableDefinition(
+                        topic,
+                        engine.name(),
+                        schema.isEmpty() ? "" : engine.databaseId(handle),
+                        schema,
+                        table.table(),
+                        found.options(),
+                        constraints),
+                columns);
+    }
+
+    /** The last number of a table that is followed would give it a new schema at each start. */
+    private ColumnDefinition kept(TableName table, ColumnDefinition column) {
+        Sequence sequence = column.sequence();
+        ColumnDefinition kept =
+                sequence != null && config.isIncremental() ? column.with(sequence.withoutLast()) : column;
+        if (engine.fragments().isHarmless(column.defaultValue())) {
+            return kept;
+        }
+        omissions.add("default of", name(table) + "." + column.name());
+        return kept.withoutDefault();
+    }
+
+    /** A cursor finds no deleted row, and the rest of such a row would make the target refuse a right one. */
+    private @Nullable Constraint kept(TableName table, Constraint constraint) {
+        Constraint.Kind kind = constraint.kind();
+        String name = constraint.name().isEmpty() ? "of " + name(table) : constraint.name();
+        if (kind != Constraint.Kind.PRIMARY_KEY && kind.refusesRows() && config.isIncremental()) {
+            omissions.add("since later rows may break it, constraint", name);
+            boolean isUnique = kind == Constraint.Kind.UNIQUE_KEY || kind == Constraint.Kind.UNIQUE_INDEX;
+            return isUnique && !constraint.columns().isEmpty()
+                    ? new Constraint(Constraint.Kind.INDEX, constraint.name(), constraint.columns(), "", null)
+                    : null;
+        }
+        Constraint.Parent parent = constraint.parent();
+        boolean lacksParent = parent != null
+                && selected.stream()
+                        .map(QualifiedName::name)
+                        .noneMatch(other -> other.table().equals(parent.table())
+                                && engine.schemaOf(other).equals(parent.schema()));
+        if (lacksParent
+                || (constraint.columns().isEmpty() && !engine.fragments().isHarmless(constraint.sql()))) {
+            omissions.add(kind.words(), name);
+            return null;
+        }
+        return constraint;
+    }
+
+    private String name(TableName table) {
+        String schema = engine.schemaOf(table);
+        return schema.isEmpty() ? table.table() : schema + "." + table.table();
+    }
+
+    /** Warns of what was left out since the last call. */
+    void report() {
+        String list = omissions.take();
+        if (list != null) {
+            LOG.warn(
+                    "Left out of the copy: {}.{}",
+                    list,
+                    list.contains("view ") ? " To copy a view's rows, name it among the tables." : "");
+        }
+    }
+}

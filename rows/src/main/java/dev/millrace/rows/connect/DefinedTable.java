@@ -1,0 +1,75 @@
+package dev.millrace.rows.connect;
+
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.RecordJson;
+import dev.millrace.rows.table.TableDefinition;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definitions of a table and its columns. They travel as parameters of the rows' schema, so each row leads to them, whichever
+ * records a filter or compaction removes. A field that a transform makes anew has no definition.
+ *
+ * @param columns by the names of their fields
+ */
+public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> columns) {
+
+    private static final String TABLE = "millrace.table";
+    private static final String COLUMN = "millrace.column";
+
+    /** Returns the schema of rows with these definitions. */
+    public Schema addTo(Schema rows) {
+        SchemaBuilder struct = SchemaBuilder.struct().name(rows.name()).parameter(TABLE, RecordJson.write(table));
+        for (Field field : rows.fields()) {
+            ColumnDefinition column = columns.get(field.name());
+            struct.field(field.name(), withColumn(field.schema(), column == null ? null : RecordJson.write(column)));
+        }
+        return struct.build();
+    }
+
+    /** Returns a field's schema for a key, whose bytes must not change with a column's default. */
+    public static Schema withoutDefinition(Schema field) {
+        return parameter(field, COLUMN) == null ? field : withColumn(field, null);
+    }
+
+    private static Schema withColumn(Schema type, @Nullable String column) {
+        Map<String, String> parameters = new LinkedHashMap<>(Objects.requireNonNullElse(type.parameters(), Map.of()));
+        parameters.compute(COLUMN, (name, old) -> column);
+        return ConnectTypes.copy(type, type.isOptional(), parameters.isEmpty() ? null : parameters);
+    }
+
+    /**
+     * Returns the definitions in a schema of rows; null without any.
+     *
+     * @throws ValueException when they are damaged
+     */
+    public static @Nullable DefinedTable in(@Nullable Schema rows) throws ValueException {
+        String table = rows == null || rows.type() != Schema.Type.STRUCT ? null : parameter(rows, TABLE);
+        if (rows == null || table == null) {
+            return null;
+        }
+        try {
+            Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
+            for (Field field : rows.fields()) {
+                String text = parameter(field.schema(), COLUMN);
+                ColumnDefinition column = text == null ? null : RecordJson.read(text, ColumnDefinition.class);
+                if (column != null && column.name().equals(field.name())) {
+                    columns.put(field.name(), column);
+                }
+            }
+            return new DefinedTable(RecordJson.read(table, TableDefinition.class), columns);
+        } catch (ValueException e) {
+            throw new ValueException("has a damaged definition of its table in its schema");
+        }
+    }
+
+    private static @Nullable String parameter(Schema schema, String name) {
+        return schema.parameters() == null ? null : schema.parameters().get(name);
+    }
+}
