@@ -3,6 +3,7 @@ package dev.millrace.rows.connect;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Conversions;
+import dev.millrace.rows.value.JsonReader;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Times;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -84,10 +86,45 @@ public final class ConnectValues {
             case FLOAT64 -> Double.valueOf(Numbers.toFloat64(value));
             case STRING -> toText(value);
             case BYTES -> Conversions.toBytes(value);
-            case ARRAY -> array(schema, Conversions.toList(value));
-            case MAP -> map(schema, Conversions.toMap(value));
-            case STRUCT -> struct(schema, Conversions.toMap(value));
+            case ARRAY -> array(schema, Conversions.toList(members(schema, value)));
+            case MAP -> map(schema, Conversions.toMap(members(schema, value)));
+            case STRUCT -> struct(schema, Conversions.toMap(members(schema, value)));
         };
+    }
+
+    /** Reads the text of a nested value. The documents in it are embedded, and become text again. */
+    private static Object members(Schema schema, Object value) throws ValueException {
+        return value instanceof String text
+                ? Objects.requireNonNullElse(withDocuments(schema, JsonReader.read(text)), text)
+                : value;
+    }
+
+    private static @Nullable Object withDocuments(@Nullable Schema schema, @Nullable Object parsed)
+            throws ValueException {
+        if (parsed == null || schema == null) {
+            return parsed;
+        }
+        if (ConnectTypes.logicalType(schema) == LogicalType.JSON) {
+            return new JsonWriter(ValueText.COMPACT).text(null, parsed);
+        }
+        if (parsed instanceof List<?> list) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            for (Object element : list) {
+                elements.add(withDocuments(Fields.valueSchema(schema), element));
+            }
+            return elements;
+        }
+        if (parsed instanceof Map<?, ?> map) {
+            Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                Field field = schema.type() == Schema.Type.STRUCT ? schema.field((String) entry.getKey()) : null;
+                entries.put(
+                        entry.getKey(),
+                        withDocuments(field == null ? Fields.valueSchema(schema) : field.schema(), entry.getValue()));
+            }
+            return entries;
+        }
+        return parsed;
     }
 
     /** Returns the text of any value. */

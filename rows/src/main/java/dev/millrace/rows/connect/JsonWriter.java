@@ -28,8 +28,8 @@ public final class JsonWriter {
         FINITE_NUMBERS,
         /** A float keeps its exponent, so that readers take 1e300 for a float. */
         FLOAT_EXPONENTS,
-        /** A value of the type {@link ValueType#JSON} is written as a document instead of as text. */
-        EMBEDDED_DOCUMENTS,
+        /** A value of the type {@link ValueType#JSON} is written as text instead of as the document that it is. */
+        QUOTED_DOCUMENTS,
         /** A map with keys other than text becomes a list of objects with "key" and "value". */
         MAP_ENTRIES
     }
@@ -92,12 +92,28 @@ public final class JsonWriter {
 
     private void writeText(JsonGenerator json, @Nullable Schema schema, String text)
             throws IOException, ValueException {
-        if (options.contains(Option.EMBEDDED_DOCUMENTS) && ConnectTypes.logicalType(schema) == LogicalType.JSON) {
-            // A decimal keeps its short form here: 1e1000 must not become a thousand digits.
-            json.writeRawValue(new JsonWriter(ValueText.COMPACT).text(null, JsonReader.read(text)));
+        if (ConnectTypes.logicalType(schema) == LogicalType.JSON && !options.contains(Option.QUOTED_DOCUMENTS)) {
+            JsonReader.read(text); // Refuses text that would break the JSON around it.
+            json.writeRawValue(withoutSpace(text));
         } else {
             json.writeString(text);
         }
+    }
+
+    /** Removes the white space between the tokens of a document. Numbers and names stay as they are written. */
+    private static String withoutSpace(String document) {
+        StringBuilder compact = new StringBuilder(document.length());
+        boolean isInText = false;
+        boolean isEscaped = false;
+        for (int i = 0; i < document.length(); i++) {
+            char c = document.charAt(i);
+            isInText ^= c == '"' && !isEscaped;
+            isEscaped = c == '\\' && !isEscaped;
+            if (isInText || c > ' ') {
+                compact.append(c);
+            }
+        }
+        return compact.toString();
     }
 
     private void writeScalar(JsonGenerator json, @Nullable Object value) throws IOException, ValueException {

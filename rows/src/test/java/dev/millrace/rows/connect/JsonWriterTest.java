@@ -52,11 +52,14 @@ class JsonWriterTest {
     }
 
     @Test
-    void a_document_is_text_unless_it_is_embedded() throws ValueException {
+    void a_document_is_embedded_as_it_is_written() throws ValueException {
         Schema schema = ConnectTypes.builder(LogicalType.JSON).build();
-        JsonWriter embedding = new JsonWriter(ValueText.COMPACT, Option.EMBEDDED_DOCUMENTS);
+        JsonWriter embedding = new JsonWriter(ValueText.COMPACT);
 
-        assertThat(new JsonWriter(ValueText.COMPACT).text(schema, "[1.50]")).isEqualTo("\"[1.50]\"");
+        assertThat(ValueText.COMPACT.of(SchemaBuilder.array(schema), List.of("8.5", "[1e5, \"a \\\" b\\\\\" ]")))
+                .isEqualTo("[8.5,[1e5,\"a \\\" b\\\\\"]]");
+        assertThat(new JsonWriter(ValueText.COMPACT, Option.QUOTED_DOCUMENTS).text(schema, "[1.50]"))
+                .isEqualTo("\"[1.50]\"");
         assertThat(embedding.text(schema, "{\"a\":\n[1.50]}")).isEqualTo("{\"a\":[1.50]}");
         assertThatThrownBy(() -> embedding.text(schema, "1}, {")).isInstanceOf(ValueException.class);
     }

@@ -109,7 +109,8 @@ class TextRoundTripTest {
             case VARIABLE_SCALE_DECIMAL ->
                 new Struct(schema).put("scale", random.nextInt(40)).put("value", primitive(Schema.Type.BYTES));
             case BITS -> primitive(Schema.Type.BYTES);
-            case INTERVAL, JSON, UUID -> anyText();
+            case INTERVAL, UUID -> anyText();
+            case JSON -> List.of("8.5", "\"a b\"", "{\"a\":[1,null]}").get(random.nextInt(3));
         };
     }
 

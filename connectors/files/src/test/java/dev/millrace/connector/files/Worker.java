@@ -134,7 +134,7 @@ final class Worker implements OffsetStorageReader {
         for (SourceRecord record : records) {
             texts.add(
                     record.value() instanceof Struct
-                            ? new JsonWriter(ValueText.COMPACT, JsonWriter.Option.EMBEDDED_DOCUMENTS)
+                            ? new JsonWriter(ValueText.COMPACT)
                                     .text(null, record.value())
                                     .replace('"', '\'')
                             : record.headers().lastWithName("json.line").value() + " "

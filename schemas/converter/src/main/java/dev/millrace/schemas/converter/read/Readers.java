@@ -36,7 +36,7 @@ final class Readers {
     /** Each use of a named type counts, so a short schema can stand for a huge value. */
     private static final int TYPES_MAX = 100_000;
 
-    private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT, JsonWriter.Option.EMBEDDED_DOCUMENTS);
+    private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
 
     /** Connect has no type for null alone. */
     private static final Decoding NULL =

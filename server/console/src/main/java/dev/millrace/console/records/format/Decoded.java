@@ -24,7 +24,8 @@ public record Decoded(
         int start,
         @Nullable String error) {
 
-    private static final JsonWriter JSON = new JsonWriter(ValueText.plain(ZoneOffset.UTC));
+    private static final JsonWriter JSON =
+            new JsonWriter(ValueText.plain(ZoneOffset.UTC), JsonWriter.Option.QUOTED_DOCUMENTS);
 
     static Decoded hex(byte[] bytes, @Nullable String error) {
         return new Decoded(Format.HEX, new SchemaAndValue(null, bytes), bytes, 0, error);

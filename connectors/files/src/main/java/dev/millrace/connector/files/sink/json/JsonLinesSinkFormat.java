@@ -58,10 +58,7 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
 
     public JsonLinesSinkFormat(Map<String, String> settings) {
         config = new SinkConfig(new AbstractConfig(DEFINITION, settings, false));
-        values = new JsonWriter(
-                ValueText.plain(config.zone()),
-                JsonWriter.Option.EMBEDDED_DOCUMENTS,
-                JsonWriter.Option.FLOAT_EXPONENTS);
+        values = new JsonWriter(ValueText.plain(config.zone()), JsonWriter.Option.FLOAT_EXPONENTS);
     }
 
     @Override
