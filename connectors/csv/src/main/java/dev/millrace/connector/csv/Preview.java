@@ -178,10 +178,7 @@ public final class Preview {
         types.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
             // As in a properties file, where a blank would end the name.
             String prefix = "field." + entry.getKey().replaceAll("([ :=\\\\])", "\\\\$1");
-            out.println(prefix + ".type=" + entry.getValue().name());
-            if (entry.getValue().format() != null) {
-                out.println(prefix + ".format=" + entry.getValue().format());
-            }
+            entry.getValue().settings().forEach(setting -> out.println(prefix + "." + setting));
         });
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.connector.csv.format;
 import dev.millrace.connector.storage.text.CharsetBytes;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.Set;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
@@ -102,6 +103,12 @@ public record CsvDialect(
 
     public CsvDialect withCharset(Charset other) {
         return new CsvDialect(separator, quote, escape, other, nulls, leniencies);
+    }
+
+    public CsvDialect ignoringBlanks() {
+        Set<Leniency> more = EnumSet.of(Leniency.IGNORE_BLANKS);
+        more.addAll(leniencies);
+        return new CsvDialect(separator, quote, escape, charset, nulls, more);
     }
 
     public boolean replacesBadBytes() {

@@ -46,13 +46,16 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
                 continue;
             }
             List<String> values = sample.get(i);
-            List<String> settings = hasDecimalCommas && !config.setsNumberFormat(name)
+            List<String> settings = hasDecimalCommas
+                            && !config.setsNumberFormat(name)
+                            && surveyed.getOrDefault(name, FoundType.TEXT).format() == null
                     ? NumberFormats.pointSettings(values)
                     : List.of();
             if (settings.isEmpty()) {
                 FoundType type = surveyed.get(name);
-                types.put(name, type == null ? typeOf(values, config.typeSearch(name)) : type);
-                settings = NumberFormats.numberSettings(name, values);
+                type = type == null ? typeOf(values, config.typeSearch(name)) : type;
+                types.put(name, type);
+                settings = type.equals(FoundType.TEXT) ? NumberFormats.numberSettings(name, values) : List.of();
             } else {
                 types.put(name, FoundType.TEXT);
             }

@@ -53,7 +53,11 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
         if (start == null) {
             return null;
         }
-        CsvDialect dialect = search.dialect().withSeparator(start.separator());
+        if (known == null && !config.findsPadding()) {
+            start = new TableStart(start.separator(), start.linesAbove());
+        }
+        CsvDialect dialect = (start.isPadded() ? search.dialect().ignoringBlanks() : search.dialect())
+                .withSeparator(start.separator());
         RowReader reader = rows(bytes, config, dialect, encoding.textOffset(), 0);
         for (int i = 0; i < start.linesAbove(); i++) {
             if (!reader.skipLine(endIsFinal)) {

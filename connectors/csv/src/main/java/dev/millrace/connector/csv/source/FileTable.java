@@ -5,6 +5,7 @@ import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.connector.storage.source.file.FileHead;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.support.SettingException;
 import java.io.IOException;
@@ -51,7 +52,14 @@ record FileTable(FileHeader header, TableStart start, RowShape shape, Map<String
             numberSettings = found.numberSettings();
         }
         try {
-            return new FileTable(header, start, config.shape(header.columns(), start.types()), numberSettings);
+            return new FileTable(
+                    header,
+                    start,
+                    config.shape(
+                            header.columns(),
+                            start.types(),
+                            config.files().hasFolderFields().orElse(false) ? FolderFields.of(path) : Map.of()),
+                    numberSettings);
         } catch (SettingException e) {
             throw new SettingException(e.setting(), path + ": " + e.reason());
         }

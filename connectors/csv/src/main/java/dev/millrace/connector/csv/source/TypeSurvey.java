@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.KafkaException;
@@ -31,15 +32,13 @@ final class TypeSurvey {
     /** The first record waits for the survey, and so does a task's stop. So much takes a few seconds. */
     private static final long BYTES_MAX = 50_000_000;
 
-    /** Text after fewer values of a type is no surprise. */
-    private static final int VALUES_BEFORE_WARNING = 10;
-
     private record Column(int index, String name, TypeSearch search) {}
 
     private final CsvSourceConfig config;
     private final ColumnWarnings warnings;
     private final @Nullable String nullText;
     private final Map<String, TypeSearch> searches = new HashMap<>();
+    private final Map<String, OddCell> oddCells = new LinkedHashMap<>();
     private long bytesLeft = BYTES_MAX;
 
     TypeSurvey(CsvSourceConfig config, List<String> columns, ColumnWarnings warnings) {
@@ -67,6 +66,7 @@ final class TypeSurvey {
                 LOG.debug("can't look for types: file={} error={}", file, e.toString());
             }
         }
+        oddCells.forEach((column, cell) -> cell.maybeWarn(column, warnings));
         Map<String, FoundType> types = new HashMap<>();
         searches.forEach((column, search) -> {
             if (search.count() > 0) {
@@ -103,14 +103,15 @@ final class TypeSurvey {
         List<Column> open = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             TypeSearch search = searches.get(names.get(i));
-            if (search != null && !search.isText()) {
+            OddCell odd = oddCells.get(names.get(i));
+            if (search != null && (odd == null || odd.needsMore())) {
                 open.add(new Column(i, names.get(i), search));
             }
         }
         return open.toArray(new Column[0]);
     }
 
-    /** Returns whether the row has made a column text. */
+    /** Returns whether a column needs no further row. */
     private boolean add(Location file, Row.Parsed row, Column[] open) {
         String[] cells = row.columns();
         boolean hasDecided = false;
@@ -119,13 +120,18 @@ final class TypeSurvey {
             if (cell == null || cell.equals(nullText)) {
                 continue;
             }
-            column.search().add(cell);
-            if (column.search().isText()) {
-                hasDecided = true;
-                if (column.search().count() > VALUES_BEFORE_WARNING) {
-                    warnings.onTextAmongValues(column.name(), file + ":" + row.line());
+            TypeSearch search = column.search();
+            OddCell odd = search.isText() ? oddCells.get(column.name()) : null;
+            if (odd != null) {
+                odd.addLater(cell, config.typeSearch(column.name()));
+            } else {
+                search.add(cell);
+                if (search.isText()) {
+                    odd = new OddCell(cell, file + ":" + row.line(), search.count() - 1);
+                    oddCells.put(column.name(), odd);
                 }
             }
+            hasDecided |= odd != null && !odd.needsMore();
         }
         return hasDecided;
     }

@@ -2,14 +2,17 @@ package dev.millrace.connector.csv.source.config;
 
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.row.FieldSpec;
+import dev.millrace.connector.csv.source.row.FieldType;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.SettingException;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -51,6 +54,10 @@ public final class CsvSourceConfig {
         return dialect;
     }
 
+    public KeyShape key() {
+        return schemas.key();
+    }
+
     public HeaderSettings header() {
         return header;
     }
@@ -85,6 +92,11 @@ public final class CsvSourceConfig {
         return settings.getBoolean(SchemaSettings.GENERATED_EXACT);
     }
 
+    /** Returns whether a blank after each separator is taken for a part of the separator. */
+    public boolean findsPadding() {
+        return findsExactTypes() && !given.containsKey(Settings.IGNORE_BLANKS);
+    }
+
     /** Starts the search for the type of a column. */
     public TypeSearch typeSearch(String column) {
         TypeSearch.Mode mode;
@@ -95,7 +107,7 @@ public final class CsvSourceConfig {
         } else {
             mode = files.follow() ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;
         }
-        return new TypeSearch(column, fields.numberSymbols(""), mode);
+        return new TypeSearch(column, fields.numberSymbols(""), mode, !setsNumberFormat(column));
     }
 
     /** Returns whether a column is read, and the settings leave its type open. */
@@ -128,15 +140,23 @@ public final class CsvSourceConfig {
      * Returns the conversion of rows to records for a file with these columns.
      *
      * @param types found in the file; empty when types are not looked for
+     * @param folderFields become fields of text, unless the file has them
      * @throws SettingException when the settings don't match the columns
      */
-    public RowShape shape(ColumnNames columns, Map<String, FoundType> types) {
+    public RowShape shape(
+            ColumnNames columns, Map<String, FoundType> types, Map<String, @Nullable String> folderFields) {
         Schema value = schemas.value();
-        List<FieldSpec> specs = value == null
-                ? fields.ofColumns(columns, types)
-                : value.fields().stream()
-                        .map(field -> fields.ofSchema(field, columns))
-                        .toList();
+        List<FieldSpec> specs = new ArrayList<>(
+                value == null
+                        ? fields.ofColumns(columns, types)
+                        : value.fields().stream()
+                                .map(field -> fields.ofSchema(field, columns))
+                                .toList());
+        folderFields.forEach((name, text) -> {
+            if (specs.stream().noneMatch(spec -> spec.name().equalsIgnoreCase(name))) {
+                specs.add(new FieldSpec(name, "", FieldType.STRING, true, text, "", true));
+            }
+        });
         requireColumns(specs.stream().map(FieldSpec::name).toList());
         try {
             return new RowShape(

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 /** Warns of columns that are not read as they are written: once for each column and cause, in all files of a task. One thread. */
 public final class ColumnWarnings {
 
+    private static final int CELL_LENGTH_MAX = 20;
+
     private final Consumer<String> out;
     private final Set<String> inexact = new HashSet<>();
     private final Set<String> mixedEmpty = new HashSet<>();
@@ -38,10 +40,11 @@ public final class ColumnWarnings {
     }
 
     /** Warns of the one value that keeps a column from having a type. */
-    public void onTextAmongValues(String column, String place) {
+    public void onTextAmongValues(String column, String cell, String place) {
+        String shown = cell.length() > CELL_LENGTH_MAX ? cell.substring(0, CELL_LENGTH_MAX) + "..." : cell;
         warn(
                 column,
-                "is text because of " + place
+                "is text because of '" + shown + "' in " + place
                         + "; if that value stands for null, set csv.null.value to it, or else choose" + " with field."
                         + column + ".type");
     }

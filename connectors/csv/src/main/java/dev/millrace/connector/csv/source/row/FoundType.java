@@ -8,6 +8,7 @@ import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * would have given the column another type is {@link Inexact}.
  *
  * @param name of a {@link FieldType}
- * @param format of times; null for other types, and for iso-8601
+ * @param format of times, or of {@linkplain NumberFormats#symbols numbers}; null for other types, and for the usual format
  */
 public record FoundType(String name, @Nullable String format) {
 
@@ -53,15 +54,16 @@ public record FoundType(String name, @Nullable String format) {
      *
      * @param symbolsAreSet whether the settings have chosen the symbols, so that the meaning of a point is known
      */
-    public FieldType fieldType(String field, ZoneId zone, NumberSymbols symbols, boolean symbolsAreSet) {
+    public FieldType fieldType(String field, ZoneId zone, NumberSymbols given, boolean symbolsAreSet) {
+        NumberSymbols symbols = format == null || symbolsAreSet || !isNumber() ? given : NumberFormats.symbols(format);
         TimeFormat time =
                 FieldType.needsFormat(name) ? TimeFormat.of(format == null ? TimeFormat.ISO_8601 : format, zone) : null;
         FieldType type = FieldType.of(name, time, symbols);
         if (equals(TEXT)) {
             return type;
         }
-        boolean isWhole = equals(WHOLE);
-        boolean isNumber = isWhole || equals(FRACTION) || name.startsWith(DECIMAL.name);
+        boolean hasOpenPoint = equals(WHOLE) && !symbolsAreSet;
+        boolean isNumber = isNumber();
         return new FieldType(type.name(), type.builder(), (schema, text) -> {
             Object value;
             try {
@@ -70,10 +72,7 @@ public record FoundType(String name, @Nullable String format) {
                 throw unfit(
                         e.reason(), field, isNumber && new NumberSearch(symbols).add(text) ? DECIMAL.name : TEXT.name);
             }
-            if (isWhole
-                    && !symbolsAreSet
-                    && text.endsWith(".000")
-                    && THOUSANDS.matcher(text).matches()) {
+            if (hasOpenPoint && text.endsWith(".000") && THOUSANDS.matcher(text).matches()) {
                 throw new MalformedRowException(
                         "has a point that may separate thousands or a fraction, unlike the first"
                                 + " rows (set csv.decimal.char=, and csv.thousands.char=. or csv.decimal.char=.)");
@@ -88,8 +87,25 @@ public record FoundType(String name, @Nullable String format) {
         });
     }
 
+    boolean isNumber() {
+        return name.equals(WHOLE.name) || name.equals(FRACTION.name) || name.startsWith(DECIMAL.name);
+    }
+
+    /** Returns the settings of a field that declare this type, without their prefix. */
+    public List<String> settings() {
+        if (format == null) {
+            return List.of("type=" + name);
+        }
+        if (!isNumber()) {
+            return List.of("type=" + name, "format=" + format);
+        }
+        return format.length() == 1
+                ? List.of("type=" + name, "decimal=" + format)
+                : List.of("type=" + name, "decimal=" + format.charAt(0), "thousands=" + (int) format.charAt(1));
+    }
+
     private Object checkedNumber(Object value, String plain, String field) throws MalformedRowException {
-        if (hasPrefix(plain) || (equals(FRACTION) && !isDouble(plain))) {
+        if (hasPrefix(plain) || (name.equals(FRACTION.name) && !isDouble(plain))) {
             throw unfit("would lose digits as " + name, field, hasPrefix(plain) ? TEXT.name : DECIMAL.name);
         }
         if (NumberCells.hasExponent(plain) && CODE.matcher(plain).matches()) {
@@ -102,7 +118,7 @@ public record FoundType(String name, @Nullable String format) {
         if (!hasDigitAt(plain, point - 1) || !hasDigitAt(plain, point + 1)) {
             return respelt(value, "a point without a digit on each side");
         }
-        return equals(WHOLE) ? respelt(value, "zeros after a point") : value;
+        return name.equals(WHOLE.name) ? respelt(value, "zeros after a point") : value;
     }
 
     private Object checkedTime(Object value, String text, TimeFormat time, String field) throws MalformedRowException {

@@ -6,24 +6,41 @@ import java.util.List;
 /** Finds the settings for numbers in the formats of other countries. */
 public final class NumberFormats {
 
-    private record NumberFormat(NumberSymbols symbols, String settings) {}
+    /** @param signs the decimal separator, and that of thousands if there is one */
+    record NumberFormat(String signs, NumberSymbols symbols, String settings) {
+        NumberFormat(String signs, String settings) {
+            this(signs, NumberFormats.symbols(signs), settings);
+        }
+
+        boolean hasDecimalComma() {
+            return signs.startsWith(",");
+        }
+    }
 
     private static final NumberFormat THOUSANDS_POINT =
-            new NumberFormat(new NumberSymbols(',', '.'), "csv.decimal.char=, and csv.thousands.char=.");
+            new NumberFormat(",.", "csv.decimal.char=, and csv.thousands.char=.");
 
     private static final List<NumberFormat> DECIMAL_COMMA = List.of(
-            new NumberFormat(new NumberSymbols(',', NumberSymbols.NONE), "csv.decimal.char=,"),
+            new NumberFormat(",", "csv.decimal.char=,"),
             THOUSANDS_POINT,
-            new NumberFormat(new NumberSymbols(',', ' '), "csv.decimal.char=, and csv.thousands.char=32"));
+            new NumberFormat(", ", "csv.decimal.char=, and csv.thousands.char=32"));
 
     /** Common formats, by their decimal separator. */
     private static final List<List<NumberFormat>> OTHER_NUMBERS = List.of(
             DECIMAL_COMMA,
-            List.of(
-                    new NumberFormat(new NumberSymbols('.', ','), "csv.thousands.char=,"),
-                    new NumberFormat(new NumberSymbols('.', '\''), "csv.thousands.char='")));
+            List.of(new NumberFormat(".,", "csv.thousands.char=,"), new NumberFormat(".'", "csv.thousands.char='")));
 
     private NumberFormats() {}
+
+    /** Returns the formats besides the usual one, the simplest first. */
+    static List<NumberFormat> others() {
+        return OTHER_NUMBERS.stream().flatMap(List::stream).toList();
+    }
+
+    /** Reads the format of a {@link FoundType}: the decimal separator, and that of thousands if there is one. */
+    static NumberSymbols symbols(String signs) {
+        return new NumberSymbols(signs.charAt(0), signs.length() == 1 ? NumberSymbols.NONE : signs.charAt(1));
+    }
 
     /**
      * Returns the settings with which values are numbers, although they are text in the default format. Returns several

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.storage.text.NumberSymbols;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the type of number that holds the values of a column, one value at a time. One thread. */
 final class NumberSearch {
@@ -11,10 +12,13 @@ final class NumberSearch {
     /** One digit after the point is often the shortest form of a value that may have more. */
     private static final int FIXED_SCALE_MIN = 2;
 
+    private static final int GROUP_DIGITS = 3;
+
     private final NumberSymbols symbols;
 
     private boolean areDoubles = true;
     private boolean areLongs = true;
+    private boolean mayBeThousands = true;
     private boolean hasExponent;
     private boolean hasExponentWithoutPoint;
     private int wholeDigitsMax;
@@ -49,6 +53,8 @@ final class NumberSearch {
             hasExponentWithoutPoint |= !hasPoint;
         }
         int scale = hasPoint ? end - point - 1 : 0;
+        mayBeThousands &=
+                !hasPoint || (scale == GROUP_DIGITS && point - first <= GROUP_DIGITS && plain.charAt(first) != '0');
         wholeDigitsMax = Math.max(wholeDigitsMax, point - first);
         digitsMax = Math.max(digitsMax, point - first + scale);
         scaleMin = Math.min(scaleMin, scale);
@@ -56,6 +62,25 @@ final class NumberSearch {
         areDoubles = areDoubles && FoundType.isDouble(plain);
         areLongs = areLongs && point == plain.length() && isLong(plain);
         return true;
+    }
+
+    /** Goes on with a search in the usual format as one in another. Returns null if that doesn't fit the values so far. */
+    @Nullable
+    NumberSearch in(NumberFormats.NumberFormat format) {
+        boolean regroups = format.hasDecimalComma() && scaleMax > 0;
+        if (regroups && !(mayBeThousands && !hasExponent && format.signs().contains("."))) {
+            return null;
+        }
+        var other = new NumberSearch(format.symbols());
+        other.areDoubles = areDoubles;
+        other.areLongs = areLongs;
+        other.hasExponent = hasExponent;
+        other.hasExponentWithoutPoint = hasExponentWithoutPoint;
+        other.digitsMax = digitsMax;
+        other.wholeDigitsMax = regroups ? digitsMax : wholeDigitsMax;
+        other.scaleMin = regroups ? 0 : scaleMin;
+        other.scaleMax = regroups ? 0 : scaleMax;
+        return other;
     }
 
     boolean areWhole() {

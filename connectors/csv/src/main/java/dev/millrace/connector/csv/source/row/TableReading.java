@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -19,6 +20,19 @@ record TableReading(char separator, List<SampleRow> rows, int headerIndex, int c
     /** Returns whether the separator creates columns, and most rows have the same number of them. */
     boolean isTable() {
         return columnCount > 1 && (values.isEmpty() || regularity() > 0.5);
+    }
+
+    /** Returns whether a blank follows each separator, in the header and in rows of values. */
+    boolean isPadded() {
+        return columnCount > 1
+                && !values.isEmpty()
+                && rows.stream()
+                        .skip(headerIndex)
+                        .flatMap(row -> Arrays.stream(row.columns())
+                                .limit(row.filledLength())
+                                .skip(1))
+                        .allMatch(cell -> cell.startsWith(" "))
+                && rows.get(headerIndex).filledLength() > 1;
     }
 
     private double regularity() {

@@ -8,27 +8,33 @@ import java.util.Map;
  *
  * @param linesAbove physical lines above the header, such as a title
  * @param types the type of each column, if types are looked for
+ * @param isPadded whether a blank follows each separator, and is no part of the cell
  */
-public record TableStart(char separator, int linesAbove, Map<String, FoundType> types) {
+public record TableStart(char separator, int linesAbove, Map<String, FoundType> types, boolean isPadded) {
 
     /** A table without special features. */
     public static final TableStart PLAIN = new TableStart(',', 0);
 
     private static final String SEPARATOR = "separator";
     private static final String LINES_ABOVE = "lines.above";
+    private static final String PADDED = "padded";
     private static final String TYPE_OF = "type.";
 
     public TableStart(char separator, int linesAbove) {
         this(separator, linesAbove, Map.of());
     }
 
+    public TableStart(char separator, int linesAbove, Map<String, FoundType> types) {
+        this(separator, linesAbove, types, false);
+    }
+
     /** Returns whether the table is plain apart from its types.  */
     public boolean isPlain() {
-        return separator == ',' && linesAbove == 0;
+        return separator == ',' && linesAbove == 0 && !isPadded;
     }
 
     public TableStart withTypes(Map<String, FoundType> found) {
-        return new TableStart(separator, linesAbove, found);
+        return new TableStart(separator, linesAbove, found, isPadded);
     }
 
     /** Reads the result of {@link #toFormatState}. */
@@ -43,7 +49,8 @@ public record TableStart(char separator, int linesAbove, Map<String, FoundType> 
             if (!(formatState.get(LINES_ABOVE) instanceof Number lines) || lines.intValue() < 0) {
                 throw new IllegalArgumentException("the stored offset has no valid '" + LINES_ABOVE + "'");
             }
-            return new TableStart(separator.charAt(0), lines.intValue(), types);
+            return new TableStart(
+                    separator.charAt(0), lines.intValue(), types, Boolean.TRUE.equals(formatState.get(PADDED)));
         }
         return PLAIN.withTypes(types);
     }
@@ -54,6 +61,9 @@ public record TableStart(char separator, int linesAbove, Map<String, FoundType> 
         if (!isPlain()) {
             formatState.put(SEPARATOR, String.valueOf(separator));
             formatState.put(LINES_ABOVE, (long) linesAbove);
+        }
+        if (isPadded) {
+            formatState.put(PADDED, true);
         }
         types.forEach((column, type) -> formatState.put(TYPE_OF + column, type.toString()));
         return formatState;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the type of a column, one value at a time. Values that could be codes instead of numbers stay text, and so do dates that
@@ -59,12 +60,24 @@ public final class TypeSearch {
     private boolean areBooleans = true;
     private boolean areNumbers = true;
     private boolean areTimes = true;
+    private boolean mayBeOtherNumbers;
+
+    /** Null until the usual format of numbers has failed. */
+    private @Nullable OtherNumbers others;
+
     private long count;
 
     /** The length that all values have; 0 if they differ. */
     private int length;
 
     public TypeSearch(String column, NumberSymbols symbols, Mode mode) {
+        this(column, symbols, mode, false);
+    }
+
+    /** @param findsFormat whether numbers may have other separators than these symbols. Those of a key never do */
+    public TypeSearch(String column, NumberSymbols symbols, Mode mode, boolean findsFormat) {
+        this.mayBeOtherNumbers =
+                findsFormat && (mode == Mode.EXACT || mode == Mode.EXACT_GROWING) && !isNameOfCode(column);
         this.column = column;
         this.mode = mode;
         this.numbers = new NumberSearch(symbols);
@@ -79,6 +92,10 @@ public final class TypeSearch {
         length = ++count == 1 || length == text.length() ? text.length() : 0;
         areBooleans = areBooleans && FoundType.isBoolean(text);
         areNumbers = areNumbers && numbers.add(text);
+        if (!areNumbers && mayBeOtherNumbers) {
+            others = others == null ? new OtherNumbers(numbers) : others;
+            mayBeOtherNumbers = others.add(text);
+        }
         if (areBooleans || areNumbers) {
             areTimes = false;
         } else if (mode == Mode.PLAIN && count > TIMES_MAX) {
@@ -90,7 +107,7 @@ public final class TypeSearch {
 
     /** Returns whether the column is text, whatever values follow. */
     public boolean isText() {
-        return !areBooleans && !areNumbers && !areTimes;
+        return !areBooleans && !areNumbers && !areTimes && !mayBeOtherNumbers;
     }
 
     /** Returns the number of values, up to the first one that has made the column text. */
@@ -108,6 +125,9 @@ public final class TypeSearch {
         if (areTimes) {
             return mode == Mode.PLAIN ? times.type() : times.exactType();
         }
+        if (others != null) {
+            return others.type(mode == Mode.EXACT);
+        }
         if (mode == Mode.PLAIN) {
             // Long numbers of one length are names of things, such as phone numbers.
             boolean areCodes = isNameOfCode(column) || (numbers.areWhole() && length >= CODE_LENGTH_MIN);
@@ -119,7 +139,7 @@ public final class TypeSearch {
         return mayMergeKeys || (numbers.areWhole() && isNameOfCode(column)) ? FoundType.TEXT : type;
     }
 
-    static boolean isNameOfCode(String column) {
+    public static boolean isNameOfCode(String column) {
         return Arrays.stream(BETWEEN_WORDS.split(column))
                 .anyMatch(word -> CODES.contains(word.toLowerCase(Locale.ROOT)));
     }
