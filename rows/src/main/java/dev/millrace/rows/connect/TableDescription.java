@@ -3,22 +3,30 @@ package dev.millrace.rows.connect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.JsonReader;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +53,15 @@ public record TableDescription(Schema columns, List<String> key) {
     private static final int FIXED_WORDS = 4;
 
     public Header header() {
+        return new ConnectHeaders().addString(HEADER, text()).lastWithName(HEADER);
+    }
+
+    public String text() {
         List<String> parts = new ArrayList<>();
         parts.add(part(Stream.concat(Stream.of(KEY), key.stream()).toList()));
         parts.add(TABLE + part(ownWords("", columns)));
         members(columns).forEach((name, type) -> parts.add(part(words(name, type))));
-        return new ConnectHeaders().addString(HEADER, String.join(";", parts)).lastWithName(HEADER);
+        return String.join(";", parts);
     }
 
     private static List<String> words(String name, Schema type) {
@@ -95,11 +107,49 @@ public record TableDescription(Schema columns, List<String> key) {
         return words.stream().map(word -> URLEncoder.encode(word, UTF_8)).collect(Collectors.joining(","));
     }
 
+    /**
+     * Returns the record that stands for an empty table. It has a made-up key if the rows have keys, since a compacted topic refuses a
+     * record without one.
+     *
+     * @param keySchema that of the rows
+     */
+    public SourceRecord toRecord(
+            Map<String, ?> partition, Map<String, ?> offset, String topic, @Nullable Schema keySchema) {
+        var record = new SourceRecord(
+                partition, offset, topic, keySchema, keySchema == null ? null : anyValue(keySchema), null, null);
+        record.headers().add(header());
+        return record;
+    }
+
+    private static Object anyValue(Schema schema) {
+        ValueType type = ConnectTypes.valueType(schema);
+        if (type == ValueType.STRUCT) {
+            Struct struct = new Struct(schema);
+            schema.fields().forEach(field -> struct.put(field, anyValue(field.schema())));
+            return struct;
+        }
+        Object value =
+                switch (type) {
+                    case DATE -> LocalDate.EPOCH;
+                    case TIME, TIME_WITH_ZONE -> LocalTime.MIDNIGHT;
+                    case TIMESTAMP, LOCAL_TIMESTAMP -> Instant.EPOCH;
+                    case DURATION, INTERVAL -> Duration.ZERO;
+                    case UUID -> new UUID(0, 0).toString();
+                    case BYTES -> new byte[0];
+                    case ARRAY -> List.of();
+                    case MAP -> Map.of();
+                    default -> 0L;
+                };
+        try {
+            return Objects.requireNonNull(ConnectValues.toConnect(schema, value));
+        } catch (ValueException e) {
+            throw new IllegalStateException("each type holds its zero", e);
+        }
+    }
+
     /** Returns whether a record has a description and no row. */
     public static boolean isAllOf(ConnectRecord<?> record) {
-        return record.value() == null
-                && record.key() == null
-                && record.headers().lastWithName(HEADER) != null;
+        return record.value() == null && record.headers().lastWithName(HEADER) != null;
     }
 
     /**
@@ -109,8 +159,13 @@ public record TableDescription(Schema columns, List<String> key) {
      */
     public static @Nullable TableDescription of(ConnectRecord<?> record) throws ValueException {
         String text = HeaderText.of(record, HEADER);
+        return text == null ? null : parse(text);
+    }
+
+    /** Reads the result of {@link #text}. */
+    public static TableDescription parse(String text) throws ValueException {
         try {
-            return text == null ? null : parse(List.of(text.split(";", -1)));
+            return parse(List.of(text.split(";", -1)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DataException e) {
             throw new ValueException("has a damaged header " + HEADER);
         }

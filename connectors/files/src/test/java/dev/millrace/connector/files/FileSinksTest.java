@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.storage.sink.FileSinkTask;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.TypeNames;
@@ -73,7 +75,43 @@ class FileSinksTest {
                         struct("a", "int32", 2),
                         struct("b", "string", "x")));
         assertThat(Worker.files(folder)).containsExactly(FIRST + ".parquet", "rows-0-00000000000000000003.parquet");
-        assertThat(read(Format.PARQUET)).containsExactly("{'a':1}", "{'a':2}", "{'b':'x'}");
+        assertThat(read(Format.PARQUET)).containsExactly("{'a':1,'b':null}", "{'a':2,'b':null}", "{'a':null,'b':'x'}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"json", "flatten"})
+    void a_type_that_changes_from_row_to_row_starts_one_more_parquet_file(String nested) throws Exception {
+        Struct day = struct("a", "date", "2024-01-31");
+        Struct zero = struct("a", "string", "0000-00-00");
+        worker.write(new ParquetSinkConnector(), folder, List.of(day, zero, day, zero, day), "nested.values", nested);
+        assertThat(Worker.files(folder)).hasSize(2);
+        assertThat(Format.PARQUET.readAll(worker, folder))
+                .extracting(record -> ((Struct) record.value()).get("a"))
+                .containsExactly("2024-01-31", "0000-00-00", "2024-01-31", "0000-00-00", "2024-01-31");
+    }
+
+    @Test
+    void a_number_that_the_wider_parquet_column_would_round_keeps_its_type() throws Exception {
+        worker.write(
+                new ParquetSinkConnector(),
+                folder,
+                List.of(struct("a", "float64", 0.5), struct("a", "int64", Long.MAX_VALUE)));
+        assertThat(read(Format.PARQUET)).containsExactly("{'a':'0.5'}", "{'a':'9223372036854775807'}");
+    }
+
+    @Test
+    void a_deleted_file_of_a_finite_input_is_reported_once() throws Exception {
+        try (var warnings = new LoggedWarnings(FileSinkTask.class)) {
+            for (int run = 0; run < 3; run++) {
+                worker.write(
+                        new ParquetSinkConnector(), folder, List.of(struct("a", "int32", 1)), "file.replace", true);
+                Files.deleteIfExists(folder.resolve(FIRST + ".parquet"));
+            }
+            assertThat(warnings.lines())
+                    .singleElement()
+                    .asString()
+                    .contains(FIRST + ".parquet of an earlier run is gone", "--fresh");
+        }
     }
 
     @Test
@@ -94,7 +132,8 @@ class FileSinksTest {
                 new ParquetSinkConnector(),
                 folder,
                 List.of(Map.of("a", 1), Map.of("a", new BigDecimal("1.5")), Map.of("a", 2), Map.of("b", List.of("x"))));
-        assertThat(read(Format.PARQUET)).containsExactly("{'a':1}", "{'a':1.5}", "{'a':2}", "{'a':null,'b':['x']}");
+        assertThat(read(Format.PARQUET))
+                .containsExactly("{'a':1,'b':null}", "{'a':1.5,'b':null}", "{'a':2,'b':null}", "{'a':null,'b':['x']}");
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.storage.Compression;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.ValueType;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.junit.jupiter.api.Test;
@@ -121,7 +123,7 @@ class JsonLinesSourceTest {
                         "4 field id stands twice in its object",
                         "5 lacks a closing quote or bracket",
                         "9 is nested more than 200 levels deep",
-                        "10 is longer than row.max.bytes=1000",
+                        "10 is longer than row.max.bytes=1000 (json.records.field takes the records out of an envelope)",
                         "11 field 'id' of the key is empty",
                         "{'id':7}");
     }
@@ -249,5 +251,56 @@ class JsonLinesSourceTest {
                         "1 field text has half of a surrogate pair, which is no Unicode character",
                         "{'text':'😀'}",
                         "3 is no valid JSON");
+    }
+
+    @Test
+    void keeps_the_objects_that_need_no_struct_as_they_are_written() throws Exception {
+        String[] lines = {
+            "{'a':{},'b':[{'x':1e5},{'y':null}],'c':{'n':1}}", "{'a':{'z':null,'k':[1,[2]]},'b':[],'c':{'n':2}}"
+        };
+        append(String.join("\n", lines) + "\n{'a':{'z':1,'z':2}}");
+        assertThat(read("json.struct.fields", "c"))
+                .containsExactly(lines[0], lines[1], "3 field a has a name twice in an object");
+    }
+
+    @Test
+    void gives_a_stored_document_its_fields_once_they_are_needed() throws Exception {
+        append("{'a':{'n':1}}\n{'a':{'n':2}}\n{'a':{}}\n");
+        worker.commit(records("json.struct.fields", "").get(0));
+        try (var warnings = new LoggedWarnings(JsonLinesSourceConnector.class)) {
+            assertThat(records("json.struct.fields", "a"))
+                    .extracting(
+                            record -> ((Struct) record.value()).getStruct("a").get("n"))
+                    .containsExactly(2L, null);
+            assertThat(warnings.lines()).singleElement().asString().contains("field.a.type=json");
+        }
+    }
+
+    @Test
+    void keeps_the_structs_of_a_topic_that_began_with_them() throws Exception {
+        append("{'a':{'n':1}}\n{'a':{'n':2}}\n");
+        List<SourceRecord> typed = records();
+        worker.commit(typed.get(0));
+        assertThat(records("json.struct.fields", "")).containsExactly(typed.get(1));
+    }
+
+    @Test
+    void reads_numbers_among_text_as_text_on_request() throws Exception {
+        append("{'title':1776,'tags':['a',1]}\n{'title':'Up','tags':[]}\n{'title':2.50,'tags':[]}");
+        assertThat(read("json.mixed.values", "string"))
+                .containsExactly(
+                        "{'title':'1776','tags':['a',1]}", "{'title':'Up','tags':[]}", "{'title':'2.50','tags':[]}");
+    }
+
+    @Test
+    void reads_an_envelope_that_is_larger_than_a_record_may_be() throws Exception {
+        String large =
+                "{'meta':{'data':[0]},\n'data':[{'id':1},\n{'id':2},{'id':3},{'id':4},{'id':5}],'end':{'text':'\\'}]'}}\n";
+        append(large + "{'data':[{'id':6},{'id':7}]}\n" + large.substring(0, large.indexOf("'text'")));
+        assertThat(records("json.records.field", "data", "row.max.bytes", 50)).hasSize(13);
+        assertThat(read("json.records.field", "data", "row.max.bytes", 50))
+                .startsWith(
+                        "{'id':1}", "{'id':2}", "{'id':3}", "{'id':4}", "{'id':5}", "{'id':6}", "{'id':7}", "{'id':1}")
+                .endsWith("{'id':5}", "7 the file ends within its array");
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.TableDescription;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
@@ -7,7 +8,7 @@ import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the records for which a condition holds. A condition that needs a value keeps tombstones, so deletions arrive. */
+/** Keeps the records for which a condition holds. A condition that needs a value keeps tombstones, so deletions arrive. The record for an empty table always stays. */
 public final class ExpressionFilter<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
 
     private final ExpressionMatches<R> condition = new ExpressionMatches<>();
@@ -24,7 +25,7 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Trans
 
     @Override
     public @Nullable R apply(R record) {
-        return condition.test(record, true) ? record : null;
+        return TableDescription.isAllOf(record) || condition.test(record, true) ? record : null;
     }
 
     @Override

@@ -58,7 +58,9 @@ class DatabasesTest {
         url: 'DB'                                 | url: 'jdbc:sqlite:b'             | true |      |
         url: 'DB', select: {a: '1'}               | url: 'jdbc:sqlite:b'             |      |      |
         url: 'DB'                                 | url: 'DB2', select: {a: '1'}     |      |      |
-        url: 'DB'                                 | path: out                        |      |      |
+        url: 'DB'                                 | path: out                        | true |      |
+            url: 'DB'                                 | url: 'http://search:9200'        | true |      |
+            url: 'DB'                                 | path: out, select: {a: '1'}      |      |      |
         """)
     void only_a_plain_copy_has_definitions_and_only_one_in_sqlite_mixes_types(
             String source, String sink, String defines, String readsMixed, String writesMixed) throws IOException {

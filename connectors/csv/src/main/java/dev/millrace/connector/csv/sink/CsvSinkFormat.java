@@ -58,13 +58,27 @@ public final class CsvSinkFormat implements SinkFormat {
             try {
                 columns.read(record, known, row);
                 byte[] text = printer.row(row);
-                if (known.count() > layout.width()) {
-                    layout = new Layout(config.hasHeader() ? printer.header(known) : NO_HEADER, known.count());
-                }
+                addColumns();
                 return text;
             } catch (RecordException e) {
                 known.shrinkTo(layout.width());
                 throw e;
+            }
+        }
+
+        @Override
+        public void describe(SinkRecord blank, RecordColumns columns) throws RecordException {
+            try {
+                columns.read(blank, known, row);
+                addColumns();
+            } finally {
+                known.shrinkTo(layout.width());
+            }
+        }
+
+        private void addColumns() throws RecordException {
+            if (known.count() > layout.width()) {
+                layout = new Layout(config.hasHeader() ? printer.header(known) : NO_HEADER, known.count());
             }
         }
 

@@ -6,13 +6,18 @@ import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.FileSample;
+import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.widening.WiderTypes;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +90,25 @@ public final class CsvSourceFormat implements SourceFormat {
                 : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), warnings);
     }
 
+    /** A column that only some files have is optional. */
+    @Override
+    public @Nullable RecordShape describe(List<Location> files) throws IOException {
+        List<Schema> schemas = new ArrayList<>();
+        for (Location path : FileSample.of(files)) {
+            try (SourceFile file = SourceFile.open(path, config())) {
+                FileTable table = table(file, null, types);
+                if (table != null) {
+                    types.putAll(table.start().types());
+                    schemas.add(table.shape().valueSchema());
+                }
+            }
+        }
+        return schemas.stream()
+                .reduce(WiderTypes::of)
+                .map(widest -> new RecordShape(widest, config.key(), config().timestampField()))
+                .orElse(null);
+    }
+
     /** Returns a checksum of the header and the first row. */
     @Override
     public OptionalLong beginning(SourceFile file) {
@@ -95,6 +120,9 @@ public final class CsvSourceFormat implements SourceFormat {
         FileTable table = table(file, null, TopicTypes.ofFirstRows());
         if (table != null) {
             checkedColumns.addAll(new TreeSet<>(table.start().types().keySet()));
+            if (hasFolderFields()) {
+                checkedColumns.addAll(FolderFields.of(file.path()).keySet());
+            }
         }
     }
 

@@ -8,12 +8,12 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 /** The schema for the values of a column. */
 public record LoadedType(Schema schema, Conversion toConnect) {
 
-    static LoadedType of(SchemaBuilder schema, boolean isOptional, Conversion toConnect) {
+    public static LoadedType of(SchemaBuilder schema, boolean isOptional, Conversion toConnect) {
         return new LoadedType((isOptional ? schema.optional() : schema).build(), toConnect);
     }
 
     /** @param toJava returns a value that {@link ConnectValues#toConnect} takes */
-    static LoadedType ofJava(SchemaBuilder builder, boolean isOptional, Conversion toJava) {
+    public static LoadedType ofJava(SchemaBuilder builder, boolean isOptional, Conversion toJava) {
         Schema schema = (isOptional ? builder.optional() : builder).build();
         return new LoadedType(
                 schema, value -> Objects.requireNonNull(ConnectValues.toConnect(schema, toJava.of(value))));

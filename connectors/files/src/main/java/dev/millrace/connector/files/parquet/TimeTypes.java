@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class TimeTypes {
 
     private static final long JULIAN_EPOCH_DAY = 2_440_588;
+    private static final Duration MICROS_MAX =
+            Duration.of(Long.MIN_VALUE, ChronoUnit.MICROS).negated();
+    private static final Instant MICROS_MIN = Instant.EPOCH.minus(MICROS_MAX);
 
     private TimeTypes() {}
 
@@ -152,7 +155,10 @@ public final class TimeTypes {
     /** The timestamp of Impala and Spark: nanoseconds of the day, and a Julian day. */
     private static Instant int96(Object value) {
         ByteBuffer bytes = littleEndian(value);
-        return Instant.EPOCH.plusNanos(bytes.getLong()).plus(bytes.getInt() - JULIAN_EPOCH_DAY, ChronoUnit.DAYS);
+        Instant moment =
+                Instant.EPOCH.plusNanos(bytes.getLong()).plus(bytes.getInt() - JULIAN_EPOCH_DAY, ChronoUnit.DAYS);
+        // Spark counts microseconds in 64 bits, and its sum for the Julian day overflows in the last years.
+        return moment.isBefore(MICROS_MIN) ? moment.plus(MICROS_MAX).plus(MICROS_MAX) : moment;
     }
 
     private static String interval(Object value) {

@@ -8,6 +8,7 @@ import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.connector.storage.store.PartitionStore;
 import dev.millrace.connector.storage.store.StagedFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class ManifestFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManifestFile.class);
+
+    /** Each check of an object is a request. */
+    private static final int CHECKED_FILES_MAX = 50;
 
     interface Claim {
         void run() throws IOException;
@@ -85,11 +89,36 @@ final class ManifestFile {
                         file -> output.folder().resolve(file).deleteIfExists());
                 last = Manifest.EMPTY;
             }
-            Manifest mine = last.ownedBy(owner, topicId);
+            Manifest mine = withoutDeleted(last).ownedBy(owner, topicId);
             store.write(mine);
             store.tidy();
             return mine;
         });
+    }
+
+    /** Warns, once, of the latest files of a finite input that are gone. The file of a table is written again at each start. */
+    private Manifest withoutDeleted(Manifest last) throws IOException {
+        List<String> files = isTable ? List.of() : last.replaceable();
+        List<String> gone = new ArrayList<>();
+        for (String file : files.subList(Math.max(0, files.size() - CHECKED_FILES_MAX), files.size())) {
+            if (!output.exists(file)) {
+                gone.add(file);
+            }
+        }
+        if (gone.isEmpty()) {
+            return last;
+        }
+        LOG.warn(
+                "{} of an earlier run is gone{}, and its rows are not written again; to write all rows, reset the connector's offsets (in a run or copy, with --fresh)",
+                output.folder().resolve(gone.get(0)),
+                gone.size() == 1 ? "" : ", as are other files");
+        return new Manifest(
+                last.owner(),
+                last.topicId(),
+                last.next(),
+                last.timestamp(),
+                last.moves(),
+                files.stream().filter(file -> !gone.contains(file)).toList());
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.TableDescription;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +158,10 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     private @Nullable OutputFile write(SinkRecord record) throws IOException, RecordException {
+        if (TableDescription.isAllOf(record)) {
+            beginEmptyFile(record);
+            return null;
+        }
         if (record.value() == null && config.nullValues() != SinkConfig.NullValues.WRITE) {
             if (config.nullValues() == SinkConfig.NullValues.FAIL) {
                 throw new RecordException("the record has no value; behavior.on.null.values can be ignore or write");
@@ -161,8 +169,7 @@ final class PartitionFiles implements PartitionOutput {
             return null;
         }
         String group = group(record);
-        RowEncoder encoder = encoders.computeIfAbsent(
-                format.hasColumnsPerFile() ? group : record.topic(), name -> format.newEncoder(false));
+        RowEncoder encoder = encoder(group, record);
         long knownBytes = encoder.heldBytes();
         byte[] row = encoder.encode(record, config.recordColumns());
         columnBytes += encoder.heldBytes() - knownBytes;
@@ -171,6 +178,37 @@ final class PartitionFiles implements PartitionOutput {
         rowBytes += row.length;
         openRecords++;
         return file;
+    }
+
+    /** Begins the file of an empty table, unless its name needs the values of a row, or the partition has a file. */
+    private void beginEmptyFile(SinkRecord record) throws IOException, RecordException {
+        if (config.fileName().dependsOnRecord() || manifest.next() > 0 || !open.isEmpty()) {
+            return;
+        }
+        Schema columns;
+        try {
+            columns = Objects.requireNonNull(TableDescription.of(record)).columns();
+        } catch (ValueException e) {
+            throw new RecordException("the record " + e.reason());
+        }
+        String group = group(record);
+        RowEncoder encoder = encoder(group, record);
+        encoder.describe(
+                record.newRecord(
+                        record.topic(),
+                        record.kafkaPartition(),
+                        null,
+                        null,
+                        columns,
+                        new Struct(columns),
+                        record.timestamp()),
+                config.recordColumns());
+        fileFor(group, record, encoder.layout());
+    }
+
+    private RowEncoder encoder(String group, SinkRecord record) {
+        return encoders.computeIfAbsent(
+                format.hasColumnsPerFile() ? group : record.topic(), name -> format.newEncoder(false));
     }
 
     private String group(SinkRecord record) throws RecordException {

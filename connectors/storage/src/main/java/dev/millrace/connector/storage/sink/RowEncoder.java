@@ -10,6 +10,9 @@ public interface RowEncoder {
     /** Returns a record's row. A refused record changes nothing. */
     byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException;
 
+    /** Takes the columns of a record whose values are all missing, for a file without rows. */
+    default void describe(SinkRecord blank, RecordColumns columns) throws RecordException {}
+
     /** Returns the layout of a file for the last row. Another layout begins another file. */
     FileLayout layout();
 

@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.rows.connect.TableDescription;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -91,7 +92,7 @@ final class TableFile implements PartitionOutput {
         }
         long takenBytes = 0;
         try {
-            takenBytes = rows.put(entry(record));
+            takenBytes = TableDescription.isAllOf(record) ? 0 : rows.put(entry(record));
         } catch (RecordException e) {
             if (offset >= manifest.next()) { // An earlier task has set the others aside.
                 refused.refuse(record, e.reason());

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,17 +43,21 @@ final class FileQueue {
     private final SourceConfig config;
     private final Map<String, String> share;
     private final Contact contact;
+    private final OffsetStorageReader offsets;
     private final KnownFiles store;
     private final InputFiles input;
     private final FileContents contents;
     private final FileRegister register;
     private final FinishedFiles finished;
-    private final FolderColumns folders;
+    private final LeftOutFolders folders;
     private final RemainingRecords remaining = new RemainingRecords();
     private final Deque<KnownFile> waiting = new ArrayDeque<>();
 
     private List<FileLook> lastLooks = List.of();
     private boolean hasSeenFiles;
+
+    /** The files to describe if they have no rows; empty if that is done, or is not the job of this task. */
+    private List<Location> undescribed = List.of();
 
     /**
      * Creates the queue.
@@ -69,17 +74,19 @@ final class FileQueue {
         this.format = format;
         this.config = format.config();
         this.share = share;
+        this.offsets = offsets;
         this.store = new KnownFiles(offsets, config.stores()::parse, TaskShare.index(share), TaskShare.count(share));
         this.input = new InputFiles(config, clock);
         this.contents = new FileContents(format);
         this.register = new FileRegister(config, store, contents);
-        this.folders = new FolderColumns(format);
+        this.folders = new LeftOutFolders(format.config());
         this.finished = new FinishedFiles(config.cleanup(), offsets);
     }
 
     /** Queues finite files in their order. */
     void start() throws IOException {
-        register.load().forEach(file -> format.restore(file.formatState()));
+        List<KnownFile> known = register.load();
+        known.forEach(file -> format.restore(file.formatState()));
         if (config.follow()) {
             return;
         }
@@ -93,6 +100,13 @@ final class FileQueue {
         all.addAll(mine);
         List<FileLook> looks = sorted(all);
         register.match(all, looks, file -> mine.contains(file.path()));
+        List<Location> unread =
+                looks.stream().filter(this::mayHaveNewRows).map(FileLook::path).toList();
+        format.expect(unread);
+        if (TaskShare.index(share) == 0 && !config.cleanup().isOn()) {
+            undescribed = known.isEmpty() && config.describesEmptyInput() ? unread : List.of();
+            register.warnOfReplacedFiles();
+        }
         for (FileLook look : looks) {
             if (mine.remove(look.path())) {
                 KnownFile file = Objects.requireNonNull(register.at(look.path()));
@@ -126,9 +140,13 @@ final class FileQueue {
         }
         boolean isFirst = !hasSeenFiles;
         List<KnownFile> grown = new ArrayList<>();
+        List<Location> unread = new ArrayList<>();
         for (FileLook look : register.match(listed, looks, file -> isFirst && isMine(file))) {
             KnownFile file = register.at(look.path());
             if (file != null && !look.equals(file.look())) {
+                if (mayHaveNewRows(look)) {
+                    unread.add(look.path());
+                }
                 if (!isDone(file, look) && isMine(look)) {
                     grown.add(file);
                 } else {
@@ -139,8 +157,23 @@ final class FileQueue {
         // A renamed log is read to its end before the new one.
         grown.sort(Comparator.comparing(file -> file.position() == null));
         waiting.addAll(grown);
+        unread.sort(null);
+        format.expect(unread);
         lastLooks = looks;
         hasSeenFiles |= !looks.isEmpty();
+    }
+
+    private boolean mayHaveNewRows(FileLook look) {
+        KnownFile file = register.at(look.path());
+        return file == null || !file.isFinished() || file.wasModified(look);
+    }
+
+    /** Returns the record for an input in which the task has found no row, once; null if it gets none. */
+    @Nullable
+    SourceRecord describeEmptyInput() throws IOException {
+        SourceRecord record = undescribed.isEmpty() ? null : EmptyInput.record(format, undescribed, offsets);
+        undescribed = List.of();
+        return record;
     }
 
     /** Returns whether a file need not be opened again, which saves requests for each object at each start. */

@@ -41,7 +41,7 @@ public final class FileRecords implements Closeable {
     private final FileLook look;
     private final Supplier<String> newName;
     private final String headerPrefix;
-    private final FolderColumns folders;
+    private final LeftOutFolders folders;
     /** The name of the source partition; empty until there is a record. */
     private String name;
 
@@ -60,6 +60,7 @@ public final class FileRecords implements Closeable {
     private long line;
 
     private long recordBytes;
+    private boolean hasCheckedFolders;
 
     private final @Nullable Delivery delivery;
     private final @Nullable FileMetadata metadata;
@@ -68,7 +69,7 @@ public final class FileRecords implements Closeable {
     /** Creates the records of a file that is read outside a task. */
     public FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName)
             throws IOException {
-        this(file, format, known, newName, new FolderColumns(format));
+        this(file, format, known, newName, new LeftOutFolders(format.config()));
     }
 
     /**
@@ -77,7 +78,7 @@ public final class FileRecords implements Closeable {
      * @param known the file as it was known when it was opened
      * @param newName returns the name of a new source partition
      */
-    FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName, FolderColumns folders)
+    FileRecords(OpenFile file, SourceFormat format, KnownFile known, Supplier<String> newName, LeftOutFolders folders)
             throws IOException {
         this.file = file;
         this.config = format.config();
@@ -211,7 +212,10 @@ public final class FileRecords implements Closeable {
     private @Nullable SourceRecord record(RowCursor row) {
         try {
             Struct value = row.value();
-            Struct whole = folders.addTo(value, look.path());
+            if (!hasCheckedFolders) {
+                folders.check(value.schema(), look.path());
+                hasCheckedFolders = true;
+            }
             RecordShape shape = row.shape();
             line = row.line();
             return new SourceRecord(
@@ -221,8 +225,8 @@ public final class FileRecords implements Closeable {
                     null,
                     shape.keySchema(),
                     shape.key(value),
-                    whole.schema(),
-                    whole,
+                    value.schema(),
+                    value,
                     config.timestampMode() == TimestampMode.FILE_TIME
                             ? (Long) look.modified().toMillis()
                             : shape.timestamp(value),

@@ -121,6 +121,25 @@ final class FileRegister {
         return found;
     }
 
+    /** Warns of a folder that has new files in place of all that were read, as Spark leaves it when it overwrites a dataset. */
+    void warnOfReplacedFiles() {
+        Set<@Nullable Location> renewed = new HashSet<>();
+        present.values().stream()
+                .filter(file -> file.position() == null)
+                .forEach(file -> renewed.add(file.path().parent()));
+        present.values().stream()
+                .filter(file -> file.position() != null)
+                .forEach(file -> renewed.remove(file.path().parent()));
+        missing.stream()
+                .map(KnownFile::path)
+                .filter(path -> renewed.contains(path.parent()))
+                .findFirst()
+                .ifPresent(path -> LOG.warn(
+                        "The files that were read in {} are gone, such as {}, and the rows of the new files are added to theirs; if the new files replace them, empty the target and read all again (in a run or copy, with --fresh)",
+                        path.parent(),
+                        path.name()));
+    }
+
     /**
      * Leaves out files that have gone, except those that were read in part. Another file at their place is new, even if it has
      * the same rows.

@@ -18,6 +18,7 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,18 @@ public abstract class FileSourceConnector extends SourceConnector {
             List<FileLook> files = input.looks();
             // Without files, an earlier run has moved them all. The task ends at once.
             return files.isEmpty() ? TaskShare.ofUnknown(1) : TaskShare.ofKnown(files, maxTasks);
+        }
+    }
+
+    /**
+     * Tells Millrace's commands the table that these settings read: a record with the widest schemas of its rows, and without key and value.
+     * Returns none while the input shows no columns. Changes nothing.
+     *
+     * @throws org.apache.kafka.common.KafkaException in one line, when the input can't be read
+     */
+    public List<SourceRecord> describeTables(Map<String, String> settings) {
+        try (InputCheck input = new InputCheck(format(settings))) {
+            return input.describe();
         }
     }
 

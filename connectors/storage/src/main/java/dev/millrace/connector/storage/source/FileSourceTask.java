@@ -211,6 +211,10 @@ public abstract class FileSourceTask extends SourceTask {
             FileRecords records = current == null ? files.openNext() : current;
             current = records;
             if (records == null) {
+                SourceRecord description = recordsRead == 0 ? files.describeEmptyInput() : null;
+                if (description != null) {
+                    batch.add(description);
+                }
                 return;
             }
             SourceRecord record;

@@ -3,6 +3,8 @@ package dev.millrace.connector.storage.source;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.file.FileMetadata;
+import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.store.FileLook;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.zip.ZipException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +63,32 @@ final class InputCheck implements AutoCloseable {
             }
         } catch (RetriableException e) {
             LOG.info("The input is not checked: {}", e.getMessage());
+        }
+    }
+
+    List<SourceRecord> describe() {
+        try {
+            List<Location> files = list();
+            RecordShape shape = files.isEmpty() ? null : format.describe(files);
+            return shape == null
+                    ? List.of()
+                    : List.of(new SourceRecord(
+                            null,
+                            null,
+                            config().topic(),
+                            null,
+                            shape.keySchema(),
+                            null,
+                            shape.valueSchema(),
+                            null,
+                            null,
+                            config().hasMetadataHeaders()
+                                    ? new FileMetadata(files.get(0).look()).headers(1, 1)
+                                    : null));
+        } catch (IOException e) {
+            throw failure(config().inputPath(), e);
+        } catch (UncheckedIOException e) {
+            throw failure(config().inputPath(), Objects.requireNonNull(e.getCause()));
         }
     }
 

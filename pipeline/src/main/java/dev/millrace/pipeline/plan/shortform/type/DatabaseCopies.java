@@ -2,10 +2,11 @@ package dev.millrace.pipeline.plan.shortform.type;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Adds the settings for a database whose tables go to other databases and nowhere else. Its topics may then have records that only
- * the JDBC sink understands.
+ * Adds the settings of a source that depend on all its readers. A topic that only Millrace's own sinks read may have records that only they
+ * understand.
  */
 public final class DatabaseCopies {
 
@@ -24,6 +25,18 @@ public final class DatabaseCopies {
 
         boolean keepsColumns() {
             return draft.endpoint().select().isEmpty() && !draft.isGiven("transforms");
+        }
+
+        boolean is(String connectorClass) {
+            return draft.get("connector.class").equals(connectorClass);
+        }
+
+        boolean readsFiles() {
+            return Stream.of(FileFormat.values()).map(FileFormat::sourceClass).anyMatch(this::is);
+        }
+
+        boolean writesFiles() {
+            return Stream.of(FileFormat.values()).map(FileFormat::sinkClass).anyMatch(this::is);
         }
 
         boolean isSqlite() {
@@ -46,15 +59,21 @@ public final class DatabaseCopies {
                 .filter(sink -> writesTables(sink) && sink.isSqlite() && readsOnlySqlite(sink, databases))
                 .toList();
         mixing.forEach(sink -> sink.draft().set(MIXED_TYPES, "true"));
-        for (End source : databases) {
+        for (End source : sources) {
             List<End> targets = sinks.stream().filter(source::meets).toList();
-            if (targets.isEmpty()
-                    || !targets.stream().allMatch(DatabaseCopies::writesTables)
-                    || source.topics().stream().anyMatch(hasOtherReaders)) {
+            boolean isShared = source.topics().stream().anyMatch(hasOtherReaders);
+            if (source.is(FileFormat.JSONL.sourceClass())) {
+                JsonCopies.addTo(source, targets, isShared);
+            }
+            if (targets.isEmpty() || isShared) {
                 continue;
             }
-            source.draft().set("table.definition.header", "true");
-            if (source.isUnfilteredSqlite()
+            if ((readsTables(source) || (source.readsFiles() && source.keepsColumns()))
+                    && targets.stream().allMatch(DatabaseCopies::takesDescriptions)) {
+                source.draft().set("table.definition.header", "true");
+            }
+            if (readsTables(source)
+                    && source.isUnfilteredSqlite()
                     && mixing.containsAll(targets)
                     && targets.stream().allMatch(End::isUnfilteredSqlite)) {
                 source.draft().set(MIXED_TYPES, "true");
@@ -62,12 +81,20 @@ public final class DatabaseCopies {
         }
     }
 
+    /** A file sink that writes other parts of a record than its value would show the header. */
+    private static boolean takesDescriptions(End sink) {
+        return sink.keepsColumns()
+                && (sink.is(JdbcSink.CONNECTOR_CLASS)
+                        || sink.is(new ElasticsearchSink().connectorClass())
+                        || (sink.writesFiles() && !sink.draft().isGiven("format.output.fields")));
+    }
+
     private static boolean readsTables(End source) {
-        return source.draft().get("connector.class").equals(JdbcSource.CONNECTOR_CLASS) && source.keepsColumns();
+        return source.is(JdbcSource.CONNECTOR_CLASS) && source.keepsColumns();
     }
 
     private static boolean writesTables(End sink) {
-        return sink.draft().get("connector.class").equals(JdbcSink.CONNECTOR_CLASS) && sink.keepsColumns();
+        return sink.is(JdbcSink.CONNECTOR_CLASS) && sink.keepsColumns();
     }
 
     private static boolean readsOnlySqlite(End sink, List<End> databases) {

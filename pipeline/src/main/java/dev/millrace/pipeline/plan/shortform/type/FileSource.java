@@ -20,6 +20,7 @@ record FileSource(FileFormat format) implements SourceType {
     private static final String NAMES = "input.file.pattern";
     private static final String FOLLOW = "follow";
     private static final String RECURSIVE = "input.path.walk.recursively";
+    private static final String FOLDER_FIELDS = "partition.fields.enabled";
     private static final String DETECTION = "schema.generation.enabled";
 
     /** The commas of a glob's alternatives stay as they are. */
@@ -55,6 +56,9 @@ record FileSource(FileFormat format) implements SourceType {
         } else {
             draft.set(RECURSIVE, "true");
             source.key().forEach(column -> draft.add("key.fields", column, endpoint.at("key")));
+        }
+        if (format != FileFormat.PARQUET && !draft.isGiven("fields") && !draft.isGiven("value.schema")) {
+            draft.set(FOLDER_FIELDS, "true");
         }
         if (source.follow() != null) {
             draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
@@ -143,10 +147,15 @@ record FileSource(FileFormat format) implements SourceType {
                     .matches(source.getOrDefault(
                             NAMES, type.format == FileFormat.CSV ? ".*\\.csv" : type.format.namesInFolder()));
             boolean isRecursive = type.format != FileFormat.CSV && Boolean.parseBoolean(source.get(RECURSIVE));
+            boolean hasFolderFields = Boolean.parseBoolean(source.get(FOLDER_FIELDS));
             for (String escaped : source.getOrDefault(PATH, "").split("(?<!\\\\),(?![^{]*})", -1)) {
                 String entry = escaped.replace("\\,", ",").strip();
                 if (entry.equals(file)
-                        || (fitsFolder && file.startsWith(entry + "/") && (isRecursive || entry.length() == slash))
+                        || (fitsFolder
+                                && file.startsWith(entry + "/")
+                                && (isRecursive
+                                        || file.substring(entry.length(), slash)
+                                                .matches(hasFolderFields ? "(/[^/]+=[^/]*)*" : "")))
                         || FileSystems.getDefault()
                                 .getPathMatcher(
                                         "glob:" + entry.replace("://", ":/").replace("/**/", "/**"))

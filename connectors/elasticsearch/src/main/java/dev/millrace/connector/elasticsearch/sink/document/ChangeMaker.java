@@ -4,6 +4,7 @@ import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.ValueText;
 import java.time.Instant;
 import java.util.Arrays;
@@ -71,7 +72,7 @@ public final class ChangeMaker {
      */
     public @Nullable Change make(SinkRecord record) throws DocumentException {
         if (record.value() == null) {
-            return deletion(record);
+            return TableDescription.isAllOf(record) ? null : deletion(record);
         }
         String index = rules.index().of(record);
         String id = id(record);

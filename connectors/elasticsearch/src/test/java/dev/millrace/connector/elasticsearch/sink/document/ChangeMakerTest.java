@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.record.TimestampType;
@@ -111,6 +113,13 @@ class ChangeMakerTest {
                 .isEqualTo("user");
         assertThat(maker.make(new SinkRecord("clicks", 2, null, "user", null, null, 8)))
                 .isNull();
+    }
+
+    @Test
+    void the_record_for_an_empty_table_deletes_nothing() throws DocumentException {
+        var empty = new SinkRecord("orders", 2, null, "0", null, null, 7);
+        empty.headers().add(new TableDescription(SchemaBuilder.struct().build(), List.of()).header());
+        assertThat(maker(NullValues.DELETE).make(empty)).isNull();
     }
 
     @Test

@@ -92,4 +92,16 @@ final class FileSchema {
     private Column child(String parent, String name, Schema schema, List<Schema> enclosing) {
         return column(parent, name, schema, schema.isOptional(), enclosing);
     }
+
+    /** Files with equal columns take the same rows, whatever the names of the records' schemas. */
+    @Override
+    public boolean equals(Object other) {
+        return other == this
+                || (other instanceof FileSchema file && message.equals(file.message) && hints.equals(file.hints));
+    }
+
+    @Override
+    public int hashCode() {
+        return message.hashCode();
+    }
 }

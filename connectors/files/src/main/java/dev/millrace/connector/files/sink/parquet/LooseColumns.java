@@ -1,6 +1,8 @@
 package dev.millrace.connector.files.sink.parquet;
 
 import dev.millrace.connector.storage.sink.row.Placeholders;
+import dev.millrace.connector.storage.widening.Widening;
+import dev.millrace.connector.storage.widening.WiderTypes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.JsonWriter;
@@ -40,12 +42,17 @@ final class LooseColumns {
      * Returns a struct with the known columns and those of a record: the known one, if it has them all.
      *
      * @param keepsTypes whether earlier rows must stay valid
+     * @param widens whether a column gets a type for its earlier values too, instead of the field's own
      */
-    static Schema extend(Schema known, Map<String, SchemaAndValue> fields, boolean keepsTypes) throws ValueException {
+    static Schema extend(Schema known, Map<String, SchemaAndValue> fields, boolean keepsTypes, boolean widens)
+            throws ValueException {
         Map<String, Schema> changed = new LinkedHashMap<>();
         fields.forEach((name, field) -> {
             Schema before = known.field(name) == null ? null : known.field(name).schema();
             Schema needed = field.schema() == null ? widened(before, field.value()) : field.schema();
+            if (widens && before != null && field.schema() != null) {
+                needed = WiderTypes.of(before, field.schema());
+            }
             if (needed != null && !needed.equals(before) && (before == null || !keepsTypes)) {
                 changed.put(name, needed);
             }
@@ -105,7 +112,8 @@ final class LooseColumns {
     }
 
     /** Converts a field exactly to the type of its column. */
-    static @Nullable Object value(Field column, @Nullable SchemaAndValue field) throws ValueException {
+    static @Nullable Object value(Field column, @Nullable SchemaAndValue field, boolean isWidened)
+            throws ValueException {
         if (field == null || field.value() == null) {
             return null;
         }
@@ -114,6 +122,9 @@ final class LooseColumns {
         }
         try {
             Placeholders.requireNone(field.value());
+            if (isWidened && field.schema() != null) {
+                return Widening.of(field.schema(), column.schema()).apply(field.value());
+            }
             return column.schema().equals(JSON)
                     ? DOCUMENTS.text(field.schema(), field.value())
                     : ConnectValues.toConnect(column.schema(), ConnectValues.toJava(field.schema(), field.value()));

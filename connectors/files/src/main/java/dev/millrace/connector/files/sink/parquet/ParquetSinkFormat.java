@@ -10,8 +10,13 @@ import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.storage.widening.Widening;
+import dev.millrace.connector.storage.widening.WiderTypes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.Conversion;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -25,7 +30,7 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
-/** Writes Parquet files. A record with another schema begins another file. */
+/** Writes Parquet files. A record with other fields, or with a type that its column lacks room for, begins another file. */
 public final class ParquetSinkFormat implements SinkFormat {
 
     private static final String CODEC = "parquet.codec";
@@ -74,6 +79,7 @@ public final class ParquetSinkFormat implements SinkFormat {
             SchemaBuilder.struct().field("value", Schema.OPTIONAL_STRING_SCHEMA).build();
 
     private static final int COLUMN_BYTES = 256;
+    private static final int WIDENINGS_MAX = 64;
 
     private final SinkConfig config;
     private final CompressionCodecName codec;
@@ -117,6 +123,10 @@ public final class ParquetSinkFormat implements SinkFormat {
         private final boolean isTable;
         private Schema schema = SchemaBuilder.struct().build();
         private boolean isLoose;
+
+        /** To the schema, by the schemas of records. */
+        private final Map<Schema, Conversion> widenings = new HashMap<>();
+
         private ParquetLayout layout = layoutOf(NO_ROWS, true);
 
         Encoder(boolean isTable) {
@@ -125,21 +135,61 @@ public final class ParquetSinkFormat implements SinkFormat {
 
         @Override
         public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
-            row.clear();
             try {
-                if (!isTable
-                        && columns.isWholeValue()
-                        && record.value() instanceof Struct struct
-                        && ValueText.isNested(struct)
-                        && !struct.schema().fields().isEmpty()) {
-                    encodeStruct(struct);
-                } else {
-                    encodeFields(RecordFields.of(record, columns));
+                try {
+                    encode(record, columns, !isTable);
+                } catch (ValueException e) {
+                    // A wider type may round a value that its own type holds. A bad value fails again.
+                    encode(record, columns, false);
                 }
             } catch (ValueException e) {
                 throw new RecordException(e.getMessage());
             }
             return row.toBytes();
+        }
+
+        private void encode(SinkRecord record, RecordColumns columns, boolean widens)
+                throws ValueException, RecordException {
+            row.clear();
+            if (record.value() instanceof Struct struct && isWhole(struct, columns)) {
+                encodeStruct(widens ? widened(struct) : struct);
+            } else {
+                encodeFields(RecordFields.of(record, columns), widens);
+            }
+        }
+
+        @Override
+        public void describe(SinkRecord blank, RecordColumns columns) throws RecordException {
+            if (blank.value() instanceof Struct struct && isWhole(struct, columns)) {
+                use(struct.schema(), false, layoutFor(struct.schema(), false));
+            } else {
+                encode(blank, columns);
+            }
+        }
+
+        private boolean isWhole(Struct struct, RecordColumns columns) {
+            return !isTable
+                    && columns.isWholeValue()
+                    && ValueText.isNested(struct)
+                    && !struct.schema().fields().isEmpty();
+        }
+
+        /** A column whose type changes from row to row would otherwise begin a file at each change. */
+        private Struct widened(Struct struct) throws ValueException {
+            Schema own = struct.schema().schema();
+            if (isLoose || own.equals(schema) || !names(own).equals(names(schema))) {
+                return struct;
+            }
+            Conversion widening = widenings.get(own);
+            if (widening == null) {
+                widening = Widening.of(own, WiderTypes.of(schema, own));
+                widenings.put(own, widening);
+            }
+            return (Struct) widening.apply(struct);
+        }
+
+        private static List<String> names(Schema struct) {
+            return struct.fields().stream().map(Field::name).toList();
         }
 
         private void encodeStruct(Struct struct) throws ValueException {
@@ -148,14 +198,14 @@ public final class ParquetSinkFormat implements SinkFormat {
             use(struct.schema().schema(), false, needed);
         }
 
-        private void encodeFields(Map<String, SchemaAndValue> fields) throws ValueException {
-            Schema extended = LooseColumns.extend(schema, fields, isTable);
+        private void encodeFields(Map<String, SchemaAndValue> fields, boolean widens) throws ValueException {
+            Schema extended = LooseColumns.extend(schema, fields, isTable, widens);
             ParquetLayout needed = layoutFor(extended, true);
             for (Field column : extended.fields()) {
                 needed.schema()
                         .columns()
                         .get(column.index())
-                        .encodeField(LooseColumns.value(column, fields.get(column.name())), row);
+                        .encodeField(LooseColumns.value(column, fields.get(column.name()), widens), row);
             }
             use(extended, true, needed);
         }
@@ -165,6 +215,9 @@ public final class ParquetSinkFormat implements SinkFormat {
         }
 
         private void use(Schema struct, boolean loose, ParquetLayout needed) {
+            if (!struct.equals(schema) || widenings.size() > WIDENINGS_MAX) {
+                widenings.clear();
+            }
             schema = struct;
             isLoose = loose;
             layout = needed;

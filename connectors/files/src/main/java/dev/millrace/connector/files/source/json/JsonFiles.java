@@ -23,10 +23,11 @@ final class JsonFiles {
         FileEncoding encoding = encoding(file);
         FramePosition from = position == null ? new FramePosition(encoding.textOffset(), 0, false, 0) : position;
         var rules = new FrameReader.Rules(
-                settings.rowBytesMax(), file.endIsFinal(), settings.files().onMalformedRow() != MalformedRows.FAIL);
-        return new RecordFrames(
-                new FrameReader(file.bytes().from(from.offset()), encoding.charset(), from, rules),
+                settings.rowBytesMax(),
+                file.endIsFinal(),
+                settings.files().onMalformedRow() != MalformedRows.FAIL,
                 settings.recordsField());
+        return new RecordFrames(new FrameReader(file.bytes().from(from.offset()), encoding.charset(), from, rules));
     }
 
     /** @throws ConnectException for an unsupported charset */

@@ -1,12 +1,19 @@
 package dev.millrace.connector.files.source.json;
 
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
+import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.storage.text.MalformedRowException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON Lines, indented objects, and arrays of objects. */
@@ -45,6 +52,19 @@ public final class JsonLinesSourceFormat implements SourceFormat {
     @Override
     public RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
         return new JsonRows(file, settings, null, null);
+    }
+
+    @Override
+    public @Nullable RecordShape describe(List<Location> files) throws IOException {
+        Schema widest = schema.ofInput();
+        for (Location file : hasFolderFields() ? files : List.<Location>of()) {
+            widest = FolderColumns.extend(widest, FolderFields.of(file).keySet());
+        }
+        try {
+            return widest.fields().isEmpty() ? null : schema.shape(widest);
+        } catch (MalformedRowException e) {
+            throw new ConnectException(config().inputPath() + ": " + e.reason(), e);
+        }
     }
 
     /** Any field may come later, so only the charset can be wrong. */

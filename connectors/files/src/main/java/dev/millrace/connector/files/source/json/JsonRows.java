@@ -8,6 +8,7 @@ import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.MalformedRowException;
@@ -31,6 +32,7 @@ final class JsonRows implements RowCursor {
 
     private final Location path;
     private final RecordFrames frames;
+    private final FolderColumns folders;
     /** Null when only the checksums of rows are needed. */
     private final @Nullable TopicSchema schema;
 
@@ -49,6 +51,8 @@ final class JsonRows implements RowCursor {
         this.path = file.path();
         this.frames = JsonFiles.frames(file, settings, position == null ? null : framePosition(position));
         this.schema = schema;
+        this.folders =
+                new FolderColumns(settings.files().hasFolderFields().orElse(false) ? FolderFields.of(path) : Map.of());
     }
 
     private static FramePosition framePosition(FilePosition stored) {
@@ -65,8 +69,8 @@ final class JsonRows implements RowCursor {
         current = parsed == null ? frames.next() : parsed.frame();
         if (current != null && schema != null) {
             try {
-                value = parsed == null ? decode(current, schema) : parsed.value();
-                shape = schema.shape();
+                value = folders.addTo(parsed == null ? decode(current, schema) : parsed.value());
+                shape = schema.shape(value.schema());
                 failure = null;
             } catch (MalformedRowException e) {
                 failure = e;
@@ -80,7 +84,7 @@ final class JsonRows implements RowCursor {
         if (fitting != null) {
             return fitting;
         }
-        types.extend(record);
+        types.extend(path, record);
         // A survey reads a compressed file from its beginning. Doubled distances keep the sum linear.
         if (offset() >= nextSurveyOffset) {
             types.extend(path, frames.position());

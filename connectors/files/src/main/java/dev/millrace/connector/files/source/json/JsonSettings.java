@@ -4,6 +4,7 @@ import dev.millrace.connector.files.source.RecordKey;
 import dev.millrace.connector.files.source.json.type.DeclaredType;
 import dev.millrace.connector.files.source.json.type.RecordDecoder;
 import dev.millrace.connector.files.source.json.type.SelectedFields;
+import dev.millrace.connector.files.source.json.type.TypeRules;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.KeyShape;
@@ -34,6 +35,8 @@ public final class JsonSettings {
 
     private static final String FIELDS = "fields";
     private static final String RECORDS_FIELD = "json.records.field";
+    private static final String STRUCT_FIELDS = "json.struct.fields";
+    private static final String MIXED_VALUES = "json.mixed.values";
     private static final String ROW_MAX_BYTES = "row.max.bytes";
     private static final Pattern OF_FIELD = Pattern.compile("(?s)field\\.(.+)\\.(type|format|path|optional|default)");
 
@@ -64,12 +67,25 @@ public final class JsonSettings {
                         Importance.MEDIUM,
                         "The field of an envelope that has a record, or an array of records. An object without it is a record itself.")
                 .define(
+                        STRUCT_FIELDS,
+                        ConfigDef.Type.LIST,
+                        null,
+                        Importance.LOW,
+                        "The fields whose objects are structs, or *. Other objects have the type json, and stay as they are written. If it is set, a struct that adds a name to an object warns.")
+                .define(
+                        MIXED_VALUES,
+                        ConfigDef.Type.STRING,
+                        "json",
+                        ConfigDef.ValidString.in("json", "string"),
+                        Importance.LOW,
+                        "The type of a field at the top that has numbers or booleans among its text: json, or string.")
+                .define(
                         ROW_MAX_BYTES,
                         ConfigDef.Type.INT,
                         1 << 20,
                         ConfigDef.Range.between(2, 1 << 28),
                         Importance.LOW,
-                        "The largest size of an object or envelope in bytes. A longer one is malformed.");
+                        "The largest size of a record in bytes. A longer one is malformed.");
         for (String name : fieldNames(given)) {
             String prefix = "field." + name + ".";
             definition
@@ -182,8 +198,11 @@ public final class JsonSettings {
         }
     }
 
-    Map<String, DeclaredType> declared() {
-        return declared;
+    TypeRules typeRules() {
+        return new TypeRules(
+                declared,
+                settings.getList(STRUCT_FIELDS),
+                settings.getString(MIXED_VALUES).equals("string"));
     }
 
     SourceConfig files() {

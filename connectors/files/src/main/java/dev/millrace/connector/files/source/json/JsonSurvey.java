@@ -81,17 +81,23 @@ final class JsonSurvey {
 
     private void observe(Location path, Frame frame) {
         try {
-            for (String field : types.observe(frame)) {
-                String name = Printable.line(field);
-                LOG.warn(
-                        "Field '{}' is JSON text, since {}:{} has a value of another kind; field.{}.type chooses another type",
-                        name,
-                        path,
-                        frame.line(),
-                        name);
-            }
+            observe(types, path, frame);
         } catch (MalformedRowException e) {
             LOG.trace("The task reports this row when it reaches it: file={} line={}", path, frame.line());
         }
+    }
+
+    /** Extends the types by a record, and warns of the fields in which it has a value of another kind. */
+    static void observe(DetectedTypes types, Location path, Frame frame) throws MalformedRowException {
+        types.observe(frame).forEach((field, type) -> {
+            String name = Printable.line(field);
+            LOG.warn(
+                    "Field '{}' is {}, since {}:{} has a value of another kind; field.{}.type chooses another type",
+                    name,
+                    type,
+                    path,
+                    frame.line(),
+                    name);
+        });
     }
 }

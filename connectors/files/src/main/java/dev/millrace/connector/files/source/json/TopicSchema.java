@@ -13,14 +13,22 @@ import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.rows.Printable;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Owns the schema of a task's records, and extends it for a record that does not fit. One thread at a time. */
 final class TopicSchema {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TopicSchema.class);
+
     private final JsonSettings settings;
+    private final Set<String> warned = new HashSet<>();
     private final DetectedTypes types;
     private RecordDecoder decoder;
     private final boolean detects;
@@ -32,10 +40,20 @@ final class TopicSchema {
     TopicSchema(JsonSettings settings) {
         RecordDecoder selected = settings.selectedFields();
         this.settings = settings;
-        this.types = new DetectedTypes(settings.declared());
+        this.types = new DetectedTypes(settings.typeRules(), this::onMissingName);
         this.detects = selected == null;
         this.needsSurvey = detects;
         this.decoder = selected == null ? types.settle(false) : selected;
+    }
+
+    private void onMissingName(String field) {
+        if (warned.add(field)) {
+            String name = Printable.line(field);
+            LOG.warn(
+                    "The objects in field '{}' differ in their names, and get null for those that they lack; field.{}.type=json keeps them as they are written",
+                    name,
+                    name);
+        }
     }
 
     void restore(String storedTypes) {
@@ -60,17 +78,23 @@ final class TopicSchema {
     /** Returns null for a record that needs {@link #extend}. */
     @Nullable
     Struct decode(Frame record) throws MalformedRowException, UnavailableException {
+        ofInput();
+        return FrameParser.read(record, decoder);
+    }
+
+    /** Returns the schema of the stored types, or else of the first records of the input. */
+    Schema ofInput() throws UnavailableException {
         if (needsSurvey || isRestored) {
             settle(needsSurvey && new JsonSurvey(settings, types).ofInput());
             needsSurvey = false;
             isRestored = false;
         }
-        return FrameParser.read(record, decoder);
+        return decoder.schema();
     }
 
     /** Extends the types by a record. They take effect with {@link #decodeExtended}. */
-    void extend(Frame record) throws MalformedRowException {
-        types.observe(record);
+    void extend(Location file, Frame record) throws MalformedRowException {
+        JsonSurvey.observe(types, file, record);
     }
 
     /** Extends the types by the next records of a file. */
@@ -87,15 +111,14 @@ final class TopicSchema {
     private void settle(boolean isComplete) {
         decoder = types.settle(isComplete);
         stored = types.stored();
-        shape = null;
     }
 
     /** @throws MalformedRowException while no record has had the fields for key and time */
-    RecordShape shape() throws MalformedRowException {
-        if (shape == null) {
+    RecordShape shape(Schema ofRecord) throws MalformedRowException {
+        if (shape == null || shape.valueSchema() != ofRecord) {
             try {
                 shape = new RecordShape(
-                        decoder.schema(), settings.key(), settings.files().timestampField());
+                        ofRecord, settings.key(), settings.files().timestampField());
             } catch (IllegalArgumentException e) {
                 throw new MalformedRowException(Printable.line(String.valueOf(e.getMessage())));
             }

@@ -6,13 +6,16 @@ import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.connector.storage.widening.Widening;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.Conversion;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -24,6 +27,7 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
 import org.apache.parquet.io.ColumnIOFactory;
 import org.apache.parquet.io.RecordReader;
+import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a Parquet file. One row group is in memory at a time. A row's checksum and offset are those of its group. */
@@ -41,6 +45,8 @@ final class ParquetRows implements RowCursor {
     private final ParquetFileReader reader;
     private final RowAssembly assembly;
     private final RecordShape shape;
+    private final TableTypes table;
+    private final Conversion widening;
     private @Nullable RecordReader<Struct> group;
     private int nextGroup;
     private long rowsToGroupEnd;
@@ -54,18 +60,19 @@ final class ParquetRows implements RowCursor {
     private @Nullable Struct value;
     private @Nullable ValueException failure;
 
-    /** @param constants further fields of text */
+    /** @param table takes the file's columns, and gives the rows its own */
     ParquetRows(
             Location path,
             ParquetInput input,
-            Map<String, @Nullable String> constants,
-            Function<Schema, RecordShape> shapes,
+            Map<String, @Nullable String> folderFields,
+            TableTypes table,
             @Nullable FilePosition position)
             throws IOException {
         this.path = path;
         this.input = input;
         this.rows = position == null ? 0 : position.rows();
         this.offset = position == null ? 0 : position.offset();
+        Schema marked;
         try {
             reader = ParquetFileReader.open(
                     input,
@@ -74,13 +81,33 @@ final class ParquetRows implements RowCursor {
                             .withMaxAllocationInBytes(ALLOCATION_BYTES)
                             .usePageChecksumVerification()
                             .build());
-            assembly = new RowAssembly(reader.getFooter(), constants);
+            ColumnHints hints = table.hints(path, reader.getFooter());
+            MessageType columns = reader.getFileMetaData().getSchema();
+            List<RowAssembly.Added> added = added(hints, folderFields);
+            assembly = new RowAssembly(columns, hints::typeOf, added);
+            marked = new RowAssembly(columns, hints::markedTypeOf, added).schema();
         } catch (IOException | RuntimeException e) {
             throw damaged(e);
         }
         input.takeCrc();
         requireCodecs();
-        shape = shapes.apply(assembly.schema());
+        table.add(path, marked);
+        shape = table.shape(path);
+        this.table = table;
+        widening = Widening.of(assembly.schema(), shape.valueSchema());
+    }
+
+    private List<RowAssembly.Added> added(ColumnHints hints, Map<String, @Nullable String> folderFields) {
+        List<RowAssembly.Added> added = new ArrayList<>();
+        PandasIndex index = hints.index();
+        if (index != null) {
+            added.add(new RowAssembly.Added(index.name(), Schema.OPTIONAL_INT64_SCHEMA, () -> index.at(rows)));
+        }
+        folderFields.forEach((name, text) -> {
+            String meant = hints.folderValue(text);
+            added.add(new RowAssembly.Added(name, Schema.OPTIONAL_STRING_SCHEMA, () -> meant));
+        });
+        return added;
     }
 
     private void requireCodecs() {
@@ -175,7 +202,11 @@ final class ParquetRows implements RowCursor {
         if (failure != null) {
             throw new MalformedRowException(failure.getMessage());
         }
-        return Objects.requireNonNull(value);
+        try {
+            return (Struct) widening.apply(Objects.requireNonNull(value));
+        } catch (ValueException e) {
+            throw new MalformedRowException(e.getMessage());
+        }
     }
 
     @Override
@@ -225,7 +256,7 @@ final class ParquetRows implements RowCursor {
 
     @Override
     public Map<String, Object> formatState() {
-        return Map.of();
+        return table.formatState();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connector.files.source.RecordKey;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
+import dev.millrace.connector.storage.source.format.FileSample;
 import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
@@ -13,18 +14,19 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
-import dev.millrace.rows.Printable;
+import dev.millrace.connector.storage.store.UnavailableException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads Parquet files, each with its own schema. */
+/** Reads Parquet files as one table. The footers of the files decide its types before the first row. */
 public final class ParquetSourceFormat implements SourceFormat {
 
     private static final Logger LOG = LoggerFactory.getLogger(ParquetSourceFormat.class);
@@ -35,12 +37,15 @@ public final class ParquetSourceFormat implements SourceFormat {
 
     private final SourceConfig config;
     private final KeyShape key;
+    private final TableTypes table;
+    private List<Location> expected = List.of();
     private @Nullable Location awaited;
 
     public ParquetSourceFormat(Map<String, String> given) {
         var settings = new AbstractConfig(definition(), given, false);
         config = new SourceConfig(settings);
         key = RecordKey.of(settings);
+        table = new TableTypes(key, config.timestampField(), true);
     }
 
     public static ConfigDef definition() {
@@ -67,9 +72,52 @@ public final class ParquetSourceFormat implements SourceFormat {
         return config.hasFolderFields().orElse(true);
     }
 
-    /** Waits for the end of a followed file that is still being written. */
+    @Override
+    public void restore(Map<String, Object> formatState) {
+        table.restore(formatState);
+    }
+
+    @Override
+    public void expect(List<Location> files) {
+        expected = files;
+    }
+
+    @Override
+    public @Nullable RecordShape describe(List<Location> files) throws IOException {
+        survey(files);
+        return table.isEmpty() ? null : table.shape(files.get(0));
+    }
+
+    private void survey(List<Location> files) throws UnavailableException {
+        for (Location path : FileSample.of(files)) {
+            try (SourceFile file = SourceFile.open(path, config)) {
+                readFooter(file, table);
+            } catch (UnavailableException e) {
+                throw e;
+            } catch (IOException | KafkaException e) {
+                // The task reports it when it reaches the file.
+                LOG.debug("can't look for types: file={} error={}", path, e.toString());
+            }
+        }
+    }
+
     @Override
     public @Nullable RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException {
+        if (expected.size() > 1) {
+            survey(expected);
+        }
+        expected = List.of();
+        return open(file, table, position);
+    }
+
+    @Override
+    public @Nullable RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
+        return open(file, ofOneFile(), null);
+    }
+
+    /** Waits for the end of a followed file that is still being written. */
+    private @Nullable RowCursor open(SourceFile file, TableTypes types, @Nullable FilePosition position)
+            throws IOException {
         Location path = file.path();
         long size = file.bytes()
                 .size()
@@ -79,7 +127,7 @@ public final class ParquetSourceFormat implements SourceFormat {
                     path,
                     new ParquetInput(file.bytes(), size),
                     hasFolderFields() ? FolderFields.of(path) : Map.of(),
-                    schema -> shape(path, schema),
+                    types,
                     position);
         }
         if (!MAGIC.startsWith(textAt(file, 0))) {
@@ -99,17 +147,17 @@ public final class ParquetSourceFormat implements SourceFormat {
         return new String(file.bytes().read(offset, MAGIC.length()), UTF_8);
     }
 
-    private RecordShape shape(Location path, Schema schema) {
-        try {
-            return new RecordShape(schema, key, config.timestampField());
-        } catch (IllegalArgumentException e) {
-            throw new ConnectException(path + ": " + Printable.line(String.valueOf(e.getMessage())), e);
-        }
+    private TableTypes ofOneFile() {
+        return new TableTypes(key, config.timestampField(), false);
     }
 
     @Override
     public void check(SourceFile file) throws IOException {
-        RowCursor rows = read(file, null);
+        readFooter(file, ofOneFile());
+    }
+
+    private void readFooter(SourceFile file, TableTypes types) throws IOException {
+        RowCursor rows = open(file, types, null);
         if (rows != null) {
             rows.close();
         }

@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
 import org.apache.parquet.io.api.RecordMaterializer;
@@ -23,11 +22,20 @@ import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.ListLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the structs of a file's rows. Knows the older forms of lists and maps in Parquet's specification. One thread. */
 final class RowAssembly extends RecordMaterializer<Struct> {
+
+    interface ColumnTypes {
+        LoadedType of(PrimitiveType column, String path, boolean isOptional);
+    }
+
+    /** A field with a value from outside the columns. */
+    record Added(String name, Schema schema, Supplier<@Nullable Object> value) {}
 
     /** A converter, and the schema of the values that it passes to its parent. */
     private record Node(Schema schema, Converter converter) {}
@@ -74,15 +82,15 @@ final class RowAssembly extends RecordMaterializer<Struct> {
         }
     }
 
-    private final ColumnHints hints;
+    private final ColumnTypes types;
     private final Slot row = new Slot();
     private final Node root;
     private @Nullable ValueException failure;
 
-    /** @param constants further fields of text */
-    RowAssembly(ParquetMetadata footer, Map<String, @Nullable String> constants) {
-        hints = new ColumnHints(footer);
-        root = struct(footer.getFileMetaData().getSchema(), "", SchemaBuilder.struct(), constants, row);
+    /** @param added the fields that the file has no column for */
+    RowAssembly(MessageType columns, ColumnTypes types, List<Added> added) {
+        this.types = types;
+        root = struct(columns, "", SchemaBuilder.struct(), added, row);
     }
 
     Schema schema() {
@@ -115,7 +123,7 @@ final class RowAssembly extends RecordMaterializer<Struct> {
     private Node value(Type type, String prefix, boolean isOptional, Consumer<Object> parent) {
         String path = prefix + type.getName();
         if (type.isPrimitive()) {
-            LoadedType loaded = hints.typeOf(type.asPrimitiveType(), path, isOptional);
+            LoadedType loaded = types.of(type.asPrimitiveType(), path, isOptional);
             return new Node(
                     loaded.schema(),
                     new ScalarConverter(type.asPrimitiveType(), loaded, parent, cause -> failure = cause.in(path)));
@@ -131,16 +139,12 @@ final class RowAssembly extends RecordMaterializer<Struct> {
         if (hasEntries && (isMap || annotation instanceof ListLogicalTypeAnnotation)) {
             return list(group, path + ".", isOptional, parent);
         }
-        return struct(group, path + ".", optional(NestedStructs.at(path), isOptional), Map.of(), parent);
+        return struct(group, path + ".", optional(NestedStructs.at(path), isOptional), List.of(), parent);
     }
 
     /** All fields are optional, since other files of the topic may lack them. */
     private Node struct(
-            GroupType group,
-            String prefix,
-            SchemaBuilder builder,
-            Map<String, @Nullable String> constants,
-            Consumer<Object> parent) {
+            GroupType group, String prefix, SchemaBuilder builder, List<Added> added, Consumer<Object> parent) {
         List<Converter> children = new ArrayList<>();
         List<Supplier<@Nullable Object>> values = new ArrayList<>();
         for (Type field : group.getFields()) {
@@ -154,13 +158,12 @@ final class RowAssembly extends RecordMaterializer<Struct> {
             children.add(node.converter());
             values.add(isList ? () -> take(elements) : slot::take);
         }
-        constants.forEach((name, text) -> {
-            if (builder.fields().stream().noneMatch(field -> field.name().equalsIgnoreCase(name))) {
-                builder.field(name, Schema.OPTIONAL_STRING_SCHEMA);
-                String value = hints.folderValue(text);
-                values.add(() -> value);
+        for (Added extra : added) {
+            if (builder.fields().stream().noneMatch(field -> field.name().equalsIgnoreCase(extra.name()))) {
+                builder.field(extra.name(), extra.schema());
+                values.add(extra.value());
             }
-        });
+        }
         Schema schema = builder.build();
         FieldSetter[] setters = FieldSetter.of(schema.fields());
         return new Node(schema, new Group(children, () -> {

@@ -23,7 +23,7 @@ class ColumnHintsTest {
     void a_folder_named_null_is_null_only_for_the_writers_that_mean_it(String writer, String value) {
         var file = new FileMetaData(new MessageType("record", List.of()), Map.of(), writer);
 
-        assertThat(new ColumnHints(new ParquetMetadata(file, List.of())).folderValue("NULL"))
+        assertThat(new ColumnHints(new ParquetMetadata(file, List.of()), false, warning -> {}).folderValue("NULL"))
                 .isEqualTo(value);
     }
 }

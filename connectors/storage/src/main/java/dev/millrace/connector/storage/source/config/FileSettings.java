@@ -30,6 +30,7 @@ public final class FileSettings {
     static final String WALK_RECURSIVELY = "input.path.walk.recursively";
     static final String WALK_EXCLUDE = "input.path.walk.exclude";
     public static final String FOLDER_FIELDS = "partition.fields.enabled";
+    static final String TABLE_DEFINITION = "table.definition.header";
     static final String METADATA_LOCATION = "metadata.location";
     static final String TIMESTAMP_MODE = "timestamp.mode";
 
@@ -184,6 +185,12 @@ public final class FileSettings {
                         null,
                         ConfigDef.Importance.LOW,
                         "Whether a folder such as day=2026-03-01 adds a field of text, unless the file has it. The default is true for Parquet; the other formats warn.")
+                .define(
+                        TABLE_DEFINITION,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        ConfigDef.Importance.LOW,
+                        "Whether a finite input without rows has one record without a value, with its columns in a header. Millrace's sinks make an empty table or file of it.")
                 .define(
                         METADATA_LOCATION,
                         ConfigDef.Type.STRING,

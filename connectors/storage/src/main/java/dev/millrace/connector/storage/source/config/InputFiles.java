@@ -153,7 +153,7 @@ public final class InputFiles {
 
     private List<Location> folder(Location top) throws IOException {
         List<Location> files = new ArrayList<>();
-        for (Location folder : config.walksRecursively() ? top.foldersBelow() : List.of(top)) {
+        for (Location folder : config.walksRecursively() ? top.foldersBelow() : withFieldFolders(top)) {
             if (isExcluded(folder, top)) {
                 continue;
             }
@@ -164,6 +164,19 @@ public final class InputFiles {
             }
         }
         return files;
+    }
+
+    /** Folders such as {@code day=2026-03-01} are parts of one table. */
+    private List<Location> withFieldFolders(Location top) throws IOException {
+        List<Location> folders = new ArrayList<>(List.of(top));
+        for (int i = 0; config.hasFolderFields().orElse(false) && i < folders.size(); i++) {
+            for (Location child : folders.get(i).children()) {
+                if (child.name().indexOf('=') > 0 && !child.isHidden() && child.isFolder()) {
+                    folders.add(child);
+                }
+            }
+        }
+        return folders;
     }
 
     /** Leaves out the files that Hive, Spark and pyarrow don't count as rows, and refuses those that only a log can judge. */

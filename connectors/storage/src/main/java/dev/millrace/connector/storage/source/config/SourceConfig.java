@@ -119,6 +119,11 @@ public final class SourceConfig {
         return Optional.ofNullable(settings.getBoolean(FileSettings.FOLDER_FIELDS));
     }
 
+    /** Returns whether an input without rows has a record with its columns. */
+    public boolean describesEmptyInput() {
+        return settings.getBoolean(FileSettings.TABLE_DEFINITION);
+    }
+
     public boolean hasMetadataHeaders() {
         return settings.getString(FileSettings.METADATA_LOCATION).equalsIgnoreCase("HEADERS");
     }

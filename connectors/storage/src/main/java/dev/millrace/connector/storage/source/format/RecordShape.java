@@ -48,6 +48,14 @@ public final class RecordShape {
         }
     }
 
+    public Schema valueSchema() {
+        return valueSchema;
+    }
+
+    public List<String> keyNames() {
+        return keyFields.stream().map(Field::name).toList();
+    }
+
     public boolean isInKey(Field field) {
         return keyFields.contains(field);
     }

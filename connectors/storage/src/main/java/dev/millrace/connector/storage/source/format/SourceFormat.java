@@ -2,7 +2,9 @@ package dev.millrace.connector.storage.source.format;
 
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.Location;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,13 @@ public interface SourceFormat {
 
     /** Takes the {@linkplain RowCursor#formatState state} of each stored offset before any file is read, the latest first. */
     default void restore(Map<String, Object> formatState) {}
+
+    /** Takes the files that the tasks of the connector are about to read. */
+    default void expect(List<Location> files) {}
+
+    /** Returns the widest shape of the rows in some files, as far as a bounded look shows it; null if they have no columns. */
+    @Nullable
+    RecordShape describe(List<Location> files) throws IOException;
 
     /**
      * Returns the rows of a file; null when it ends before its first row.

@@ -1,5 +1,8 @@
 package dev.millrace.connector.files.source.json.frame;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.Charset;
@@ -18,14 +21,20 @@ public final class FrameReader {
      * @param bytesMax a longer record is malformed
      * @param endIsFinal whether the text's end ends its last record; otherwise that waits for more bytes
      * @param goesOn whether records after a malformed one are read
+     * @param recordsField the field of an envelope; null if there are none
      */
-    public record Rules(int bytesMax, boolean endIsFinal, boolean goesOn) {}
+    public record Rules(
+            int bytesMax,
+            boolean endIsFinal,
+            boolean goesOn,
+            @Nullable String recordsField) {}
 
     private final TextWindow text;
     private final ObjectScan scan;
     private final WindowParser parser;
     private final Rules rules;
     private boolean isInArray;
+    private boolean isInEnvelope;
     private boolean isDone;
     private FramePosition position;
 
@@ -37,11 +46,17 @@ public final class FrameReader {
         this.rules = rules;
         this.position = position;
         this.isInArray = position.isInArray();
+        this.isInEnvelope = position.taken() == FramePosition.IN_ENVELOPE;
     }
 
     /** Returns the place after the last frame. It is before an array's end, where a later version of the file may go on. */
     FramePosition position() {
         return position;
+    }
+
+    @Nullable
+    String recordsField() {
+        return rules.recordsField();
     }
 
     /** Returns null when there is no further complete record. */
@@ -73,22 +88,33 @@ public final class FrameReader {
     }
 
     private void markPosition() {
-        position = new FramePosition(text.offset(), text.lines(), isInArray, 0);
+        position =
+                new FramePosition(text.offset(), text.lines(), isInArray, isInEnvelope ? FramePosition.IN_ENVELOPE : 0);
     }
 
     private @Nullable Frame read() throws IOException {
         int first = skipToRecord();
         if (first == TextWindow.END) {
-            boolean isCutOff = isInArray;
+            boolean isCutOff = isInArray || isInEnvelope;
             isInArray = false;
+            isInEnvelope = false;
             return isCutOff ? malformed("the file ends within its array", false) : null;
         }
         if (first != '{') {
             return malformed(Frame.NO_OBJECT, isInArray);
         }
         int length = scan.length();
+        if (length == ObjectScan.TOO_LONG && !isInArray && enterEnvelope()) {
+            return read();
+        }
         return switch (length) {
-            case ObjectScan.TOO_LONG -> malformed("is longer than row.max.bytes=" + rules.bytesMax(), isInArray);
+            case ObjectScan.TOO_LONG ->
+                malformed(
+                        "is longer than row.max.bytes=" + rules.bytesMax()
+                                + (isInArray || rules.recordsField() != null
+                                        ? ""
+                                        : " (json.records.field takes the records out of an envelope)"),
+                        isInArray);
             case ObjectScan.INCOMPLETE ->
                 rules.endIsFinal() ? malformed("lacks a closing quote or bracket", false) : null;
             case ObjectScan.BROKEN -> malformed("lacks a closing quote or bracket", false);
@@ -97,6 +123,40 @@ public final class FrameReader {
                         ? object(length, scan.spansLines())
                         : malformed("has text after the end of its object", false);
         };
+    }
+
+    /** Goes to the records of the envelope at the window's start, if their array begins within the size of a record. */
+    private boolean enterEnvelope() throws IOException {
+        try (JsonParser json = FrameParser.JSON.createParser(text.array(), text.start(), rules.bytesMax())) {
+            json.nextToken();
+            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+                if (json.nextToken() == JsonToken.START_ARRAY && name.equals(rules.recordsField())) {
+                    text.skip((int) json.currentLocation().getByteOffset());
+                    isInArray = true;
+                    isInEnvelope = true;
+                    return true;
+                }
+                json.skipChildren();
+            }
+            return false;
+        } catch (JsonProcessingException e) {
+            return false; // The bytes end before such an array. The caller reports their length.
+        }
+    }
+
+    /** Consumes the fields after an envelope's records, and its end. */
+    private void leaveEnvelope() throws IOException {
+        long depth = 1;
+        boolean isInText = false;
+        boolean isEscaped = false;
+        for (int c; depth > 0 && (c = text.peek(0)) != TextWindow.END; text.skip(1)) {
+            isInText ^= c == '"' && !isEscaped;
+            isEscaped = c == '\\' && !isEscaped;
+            if (!isInText) {
+                depth += c == '{' ? 1 : c == '}' ? -1 : 0;
+            }
+        }
+        isInEnvelope = depth > 0;
     }
 
     private int skipToRecord() throws IOException {
@@ -109,6 +169,9 @@ public final class FrameReader {
             } else if (isInArray ? c == ']' : c == '[' && opensRecords()) {
                 isInArray = !isInArray;
                 text.erase(1);
+                if (isInEnvelope) {
+                    leaveEnvelope();
+                }
             } else if (isByteOrderMark(0)) {
                 text.erase(MARK_BYTES); // Files that were joined have several.
             } else {

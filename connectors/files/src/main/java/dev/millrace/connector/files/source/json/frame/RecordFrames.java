@@ -19,10 +19,9 @@ public final class RecordFrames {
     private FramePosition beforeEnvelope;
     private FramePosition position;
 
-    /** @param recordsField the field of an envelope; null if there are none */
-    public RecordFrames(FrameReader reader, @Nullable String recordsField) {
+    public RecordFrames(FrameReader reader) {
         this.reader = reader;
-        this.recordsField = recordsField;
+        this.recordsField = reader.recordsField();
         this.position = reader.position();
         this.beforeEnvelope = position;
     }
@@ -51,9 +50,13 @@ public final class RecordFrames {
         while (taken >= enclosed.size()) {
             beforeEnvelope = reader.position();
             Frame frame = reader.next();
-            if (frame == null || recordsField == null) {
+            if (frame == null || recordsField == null || reader.position().taken() == FramePosition.IN_ENVELOPE) {
                 position = reader.position();
                 return frame;
+            }
+            if (beforeEnvelope.taken() == FramePosition.IN_ENVELOPE) {
+                beforeEnvelope = new FramePosition(
+                        frame.offset(), frame.line() - 1, reader.position().isInArray(), 0);
             }
             enclosed = open(frame);
             taken = beforeEnvelope.taken();

@@ -14,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -62,10 +63,12 @@ final class DetectedFields implements RecordDecoder {
     }
 
     private final Map<String, DeclaredType> declared;
+    private final Consumer<String> onMissingName;
     private final StructDecoder root;
     private long slots;
 
-    DetectedFields(TypeNode types, Map<String, DeclaredType> declared) {
+    DetectedFields(TypeNode types, Map<String, DeclaredType> declared, Consumer<String> onMissingName) {
+        this.onMissingName = onMissingName;
         this.declared = declared;
         this.root = new StructDecoder(types, SchemaBuilder.struct());
     }
@@ -105,6 +108,13 @@ final class DetectedFields implements RecordDecoder {
                         .getDoubleValue());
             case "decimal" -> variableDecimal();
             case "json" -> typed("json", JsonText::of);
+            case "document" -> typed("json", JsonText::withDistinctNames);
+            case "scalars" ->
+                typed(
+                        "string",
+                        json -> Unicode.require(
+                                fitting(json, json.currentToken().isScalarValue())
+                                        .getText()));
             case "array" -> array(decoder(node.elements()));
             case "object" -> object(node);
             default -> decimal(node.typeName());
@@ -196,6 +206,9 @@ final class DetectedFields implements RecordDecoder {
 
         private long objects;
 
+        /** The field to report if an object lacks a name; null at the top, and once it is reported. */
+        private @Nullable String unreported;
+
         StructDecoder(TypeNode node, SchemaBuilder struct) {
             names = node.fields.keySet().stream().map(String::intern).toArray(String[]::new);
             decoders = node.fields.values().stream()
@@ -207,6 +220,7 @@ final class DetectedFields implements RecordDecoder {
             schema = struct.build();
             setters = FieldSetter.of(schema.fields());
             seenIn = new long[names.length];
+            unreported = node.depth == 0 ? null : node.top;
         }
 
         @Override
@@ -219,13 +233,19 @@ final class DetectedFields implements RecordDecoder {
             }
             Struct struct = new Struct(schema);
             int index = -1;
+            int missing = names.length;
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                 index = indexOf(name, index + 1);
+                missing--;
                 try {
                     setters[index].setUnchecked(struct, decoders[index].read(json, json.nextToken()));
                 } catch (ValueException e) {
                     throw e.in(name);
                 }
+            }
+            if (missing > 0 && unreported != null) {
+                onMissingName.accept(unreported);
+                unreported = null;
             }
             return struct;
         }

@@ -9,13 +9,13 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,19 +31,23 @@ public final class DetectedTypes {
 
     private static final int TYPED_DEPTH_MAX = 20;
 
-    private final TypeNode root = new TypeNode("", 0);
+    private final TypeNode root = new TypeNode("", "", 0);
+    private final TypeRules rules;
     private final Map<String, DeclaredType> declared;
+    private final Consumer<String> onMissingName;
     private final Set<String> unseen;
     private final Set<String> restored = new HashSet<>();
     /** Takes back the changes of the current record. */
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
-    private final List<String> mixed = new ArrayList<>();
+    private final Map<String, String> mixed = new LinkedHashMap<>();
     private int fieldCount;
 
-    /** @param declared by the fields' paths */
-    public DetectedTypes(Map<String, DeclaredType> declared) {
-        this.declared = declared;
+    /** @param onMissingName takes a field at the top in which a struct has a name that its object lacks, if the rules name the structs */
+    public DetectedTypes(TypeRules rules, Consumer<String> onMissingName) {
+        this.rules = rules;
+        this.declared = rules.declared();
+        this.onMissingName = rules.structFields() == null ? field -> {} : onMissingName;
         this.unseen = new TreeSet<>(declared.keySet());
         root.traits = Traits.OBJECT;
     }
@@ -56,7 +60,7 @@ public final class DetectedTypes {
     /** Adds the result of {@link #stored}. */
     public void restore(String stored) {
         if (restored.add(stored)) {
-            StoredTypes.addTo(root, stored);
+            StoredTypes.addTo(root, stored, rules);
             root.settle(true);
             fieldCount = root.fieldCount();
         }
@@ -73,18 +77,18 @@ public final class DetectedTypes {
      */
     public RecordDecoder settle(boolean isComplete) {
         root.settle(isComplete);
-        return new DetectedFields(root, declared);
+        return new DetectedFields(root, declared, onMissingName);
     }
 
-    /** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made JSON text. */
-    public List<String> observe(Frame record) throws MalformedRowException {
+    /** Extends the types so that they hold a record, unless it is malformed. Returns the fields that it has made text or JSON text, with those words. */
+    public Map<String, String> observe(Frame record) throws MalformedRowException {
         try {
             FrameParser.read(record, json -> {
                 observeFields(root, json);
                 return root;
             });
             undo.clear();
-            return List.copyOf(mixed);
+            return new LinkedHashMap<>(mixed);
         } finally {
             rollBack();
         }
@@ -134,16 +138,40 @@ public final class DetectedTypes {
     }
 
     private void widen(TypeNode node, long traits) throws ValueException {
+        if (traits == Traits.OBJECT && node.traits == 0 && rules.keepsDocuments(node.top)) {
+            add(node, Traits.DOCUMENT);
+            return;
+        }
         if (Traits.isMixed(node.traits | traits)) {
+            if (mayBeText(node, traits)) {
+                makeText(node);
+                return;
+            }
             if (node.isSettled) {
                 throw new ValueException("is no " + node.typeName() + ", the type of the first rows (field."
                                 + Printable.line(node.path) + ".type=json would hold it)")
                         .in(node.path);
             }
-            mixed.add(node.path);
+            mixed.put(node.path, "JSON text");
         }
         if (!node.isSettled || !Traits.fitsScale(traits, node.traits)) {
             add(node, node.depth > TYPED_DEPTH_MAX ? Traits.ANY : traits);
+        }
+    }
+
+    private boolean mayBeText(TypeNode node, long traits) {
+        return rules.mixesAsText()
+                && node.depth == 1
+                && Traits.areScalarsWithText(node.traits | traits)
+                && (!node.isSettled || Traits.areScalarsWithText(node.traits));
+    }
+
+    private void makeText(TypeNode node) {
+        long before = node.traits;
+        if (before != Traits.SCALARS) {
+            undo.push(() -> node.traits = before);
+            node.traits = Traits.SCALARS;
+            mixed.put(node.path, "text");
         }
     }
 

@@ -22,8 +22,14 @@ final class Traits {
     private static final long PRINTED_FLOAT = 1 << 7;
 
     private static final long ANY_SCALE = 1 << 8;
+    /** JSON text by the settings, whatever the values are. */
+    static final long DOCUMENT = ANY | 1 << 9;
+
+    /** Text that takes numbers and booleans, too. */
+    static final long SCALARS = TEXT | 1 << 10;
+
     /** Each scale has a bit, from this one on. */
-    private static final int SCALE_SHIFT = 9;
+    private static final int SCALE_SHIFT = 11;
 
     private static final int SCALE_MAX = 38;
     private static final long FLOAT64_WHOLE_MAX = 1L << 53;
@@ -75,6 +81,11 @@ final class Traits {
         return Long.bitCount(traits & ANY) > 1;
     }
 
+    /** Returns whether values have text, and neither arrays nor objects. */
+    static boolean areScalarsWithText(long traits) {
+        return (traits & (TEXT | ARRAY | OBJECT)) == TEXT;
+    }
+
     static boolean fitsFloat64(long traits) {
         return (traits & BEYOND_FLOAT64) == 0;
     }
@@ -87,7 +98,7 @@ final class Traits {
     }
 
     /**
-     * Returns the name of the type, as settings have it, or null, array or object.
+     * Returns the name of the type, as settings have it, or null, array, object, document or scalars.
      *
      * @param isComplete whether no further values are expected, so that one scale so far is the field's scale
      */
@@ -95,11 +106,11 @@ final class Traits {
         return switch ((int) (traits & ANY)) {
             case 0 -> "null";
             case (int) BOOLEAN -> "boolean";
-            case (int) TEXT -> "string";
+            case (int) TEXT -> traits == SCALARS ? "scalars" : "string";
             case (int) ARRAY -> "array";
             case (int) OBJECT -> "object";
             case (int) NUMBER -> numberType(traits, isComplete);
-            default -> "json";
+            default -> traits == DOCUMENT ? "document" : "json";
         };
     }
 
@@ -124,6 +135,8 @@ final class Traits {
             case "array" -> ARRAY;
             case "object" -> OBJECT;
             case "json" -> ANY;
+            case "document" -> DOCUMENT;
+            case "scalars" -> SCALARS;
             case "int64" -> NUMBER | ofScale(0);
             case "float64" -> NUMBER | ANY_SCALE | PRINTED_FLOAT;
             case "decimal" -> NUMBER | ANY_SCALE | BEYOND_FLOAT64;

@@ -10,6 +10,9 @@ final class TypeNode {
     /** The names from the record down, joined by dots. The elements of an array have the array's path. */
     final String path;
 
+    /** The field of the record that this place is in. */
+    final String top;
+
     final int depth;
     final Map<String, TypeNode> fields = new LinkedHashMap<>();
     long traits;
@@ -18,20 +21,23 @@ final class TypeNode {
 
     private @Nullable TypeNode elements;
 
-    TypeNode(String path, int depth) {
+    TypeNode(String path, String top, int depth) {
+        this.top = top;
         this.path = path;
         this.depth = depth;
     }
 
     TypeNode elements() {
         if (elements == null) {
-            elements = new TypeNode(path, depth + 1);
+            elements = new TypeNode(path, top, depth + 1);
         }
         return elements;
     }
 
     TypeNode field(String name) {
-        return fields.computeIfAbsent(name, missing -> new TypeNode(depth == 0 ? name : path + "." + name, depth + 1));
+        return fields.computeIfAbsent(
+                name,
+                missing -> depth == 0 ? new TypeNode(name, name, 1) : new TypeNode(path + "." + name, top, depth + 1));
     }
 
     String typeName() {

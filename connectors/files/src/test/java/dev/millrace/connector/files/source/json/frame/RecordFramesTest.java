@@ -44,7 +44,7 @@ class RecordFramesTest {
     @CsvSource({"UTF-8,500,true", "UTF-8,100000,false", "UTF-16LE,100000,true"})
     void finds_the_same_records_with_the_parser_as_with_the_scan(Charset charset, int bytesMax, boolean endIsFinal)
             throws Exception {
-        var rules = new FrameReader.Rules(bytesMax, endIsFinal, true);
+        var rules = new FrameReader.Rules(bytesMax, endIsFinal, true, null);
         int parsedInOnePass = 0;
         for (int seed = 0; seed < 10; seed++) {
             byte[] file = text(new Random(seed)).getBytes(charset);
@@ -69,7 +69,7 @@ class RecordFramesTest {
     @Test
     void parses_the_elements_of_an_array_in_one_pass() throws IOException {
         RecordFrames frames =
-                frames("[{\"a\":1},{\"a\":2}]".getBytes(UTF_8), UTF_8, new FrameReader.Rules(99, true, true));
+                frames("[{\"a\":1},{\"a\":2}]".getBytes(UTF_8), UTF_8, new FrameReader.Rules(99, true, true, null));
 
         assertThat(frames.tryParse(JsonReader::read).value()).isEqualTo(Map.of("a", 1L));
         assertThat(frames.tryParse(JsonReader::read).value()).isEqualTo(Map.of("a", 2L));
@@ -87,7 +87,7 @@ class RecordFramesTest {
     private static RecordFrames frames(byte[] file, Charset charset, FrameReader.Rules rules) {
         var start = new FramePosition(0, 0, false, 0);
         return new RecordFrames(
-                new FrameReader(Channels.newChannel(new ByteArrayInputStream(file)), charset, start, rules), null);
+                new FrameReader(Channels.newChannel(new ByteArrayInputStream(file)), charset, start, rules));
     }
 
     private static List<Object> describe(Frame frame, RecordFrames frames) {

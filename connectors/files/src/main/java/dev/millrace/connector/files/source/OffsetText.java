@@ -1,0 +1,48 @@
+package dev.millrace.connector.files.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.regex.Pattern;
+import java.util.zip.DeflaterInputStream;
+import java.util.zip.InflaterInputStream;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/** Shortens the types in a source offset, since each commit stores them. A long text is deflated, in Base64. */
+public final class OffsetText {
+    private static final int PLAIN_LENGTH_MAX = 1000;
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]*+=*");
+
+    private OffsetText() {}
+
+    /** @param text with a character that Base64 lacks */
+    public static String packed(String text) {
+        if (text.length() <= PLAIN_LENGTH_MAX) {
+            return text;
+        }
+        try (var deflated = new DeflaterInputStream(new ByteArrayInputStream(text.getBytes(UTF_8)))) {
+            return Base64.getEncoder().encodeToString(deflated.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading memory can't fail", e);
+        }
+    }
+
+    public static String unpacked(String stored) {
+        if (!BASE64.matcher(stored).matches()) {
+            return stored;
+        }
+        try (var inflated = new InflaterInputStream(
+                new ByteArrayInputStream(Base64.getDecoder().decode(stored)))) {
+            return new String(inflated.readAllBytes(), UTF_8);
+        } catch (IOException | IllegalArgumentException e) {
+            throw damaged(e);
+        }
+    }
+
+    public static ConnectException damaged(Exception cause) {
+        return new ConnectException("the types in a stored offset are damaged; reset the connector's offsets", cause);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.millrace.connector.storage.widening;
+
+import static dev.millrace.rows.type.ValueType.BYTES;
+import static dev.millrace.rows.type.ValueType.DATE;
+import static dev.millrace.rows.type.ValueType.DECIMAL;
+import static dev.millrace.rows.type.ValueType.DURATION;
+import static dev.millrace.rows.type.ValueType.FLOAT32;
+import static dev.millrace.rows.type.ValueType.FLOAT64;
+import static dev.millrace.rows.type.ValueType.JSON;
+import static dev.millrace.rows.type.ValueType.LOCAL_TIMESTAMP;
+import static dev.millrace.rows.type.ValueType.STRING;
+import static dev.millrace.rows.type.ValueType.TIME;
+import static dev.millrace.rows.type.ValueType.TIMESTAMP;
+
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+
+/** Finds the type that holds the values of two others. Text holds the values that no closer type does. */
+public final class WiderTypes {
+    /** The knowledge about a column's values that its type does not show. */
+    public enum Mark {
+        /** Only nulls, which any type holds. */
+        NO_VALUES,
+        /** Whole numbers that a float64 may round. */
+        LARGE;
+
+        public Schema on(Schema scalar) {
+            return copy(scalar, scalar.isOptional(), true)
+                    .parameter(name(), "true")
+                    .build();
+        }
+
+        boolean isOn(Schema schema) {
+            return schema.parameters() != null && schema.parameters().containsKey(name());
+        }
+    }
+
+    private static final String PRECISION = "connect.decimal.precision";
+    private static final int FLOAT64_DIGITS = 15;
+    private static final Map<ValueType, Integer> WHOLE_DIGITS =
+            Map.of(ValueType.INT8, 3, ValueType.INT16, 5, ValueType.INT32, 10, ValueType.INT64, 19);
+    private static final Set<ValueType> FLOATS = Set.of(FLOAT32, FLOAT64);
+    private static final Set<ValueType> DATED = Set.of(DATE, LOCAL_TIMESTAMP, TIMESTAMP);
+    private static final Set<ValueType> NESTED = Set.of(ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT, JSON);
+
+    private WiderTypes() {}
+
+    /** Returns a schema that equals the first one if that is wide enough. The fields of the first come first. */
+    public static Schema of(Schema first, Schema second) {
+        if (first.equals(second)) {
+            return first;
+        }
+        boolean isOptional = first.isOptional() || second.isOptional();
+        if (Mark.NO_VALUES.isOn(first) || Mark.NO_VALUES.isOn(second)) {
+            return withOptional(Mark.NO_VALUES.isOn(second) ? first : second, isOptional);
+        }
+        return withOptional(type(first, second), isOptional);
+    }
+
+    /** Returns whether the values of two types have only their text in common. */
+    public static boolean losesKind(Schema first, Schema second) {
+        return !Mark.NO_VALUES.isOn(first)
+                && !Mark.NO_VALUES.isOn(second)
+                && ConnectTypes.valueType(first) != ConnectTypes.valueType(second)
+                && Set.of(STRING, JSON, BYTES).contains(ConnectTypes.valueType(type(first, second)));
+    }
+
+    private static Schema type(Schema first, Schema second) {
+        ValueType one = ConnectTypes.valueType(first);
+        ValueType other = ConnectTypes.valueType(second);
+        Set<ValueType> both = EnumSet.of(one, other);
+        if (isNumber(one) && isNumber(other)) {
+            return number(first, second, both);
+        }
+        if (DATED.containsAll(both) || both.equals(Set.of(TIME)) || both.equals(Set.of(DURATION))) {
+            return time(first, second, both);
+        }
+        if (one == other) {
+            return switch (one) {
+                case STRUCT -> struct(first, second);
+                case ARRAY ->
+                    SchemaBuilder.array(of(first.valueSchema(), second.valueSchema()))
+                            .build();
+                case MAP ->
+                    SchemaBuilder.map(
+                                    of(first.keySchema(), second.keySchema()),
+                                    of(first.valueSchema(), second.valueSchema()))
+                            .build();
+                default -> first;
+            };
+        }
+        if (both.contains(BYTES)) {
+            return Schema.BYTES_SCHEMA;
+        }
+        return both.contains(STRING) || Collections.disjoint(both, NESTED)
+                ? Schema.STRING_SCHEMA
+                : ConnectTypes.builder(LogicalType.JSON).build();
+    }
+
+    private static Schema struct(Schema first, Schema second) {
+        Map<String, Schema> fields = new LinkedHashMap<>();
+        for (Field field : first.fields()) {
+            Field other = second.field(field.name());
+            fields.put(
+                    field.name(),
+                    other == null ? withOptional(field.schema(), true) : of(field.schema(), other.schema()));
+        }
+        second.fields().forEach(field -> fields.putIfAbsent(field.name(), withOptional(field.schema(), true)));
+        SchemaBuilder struct = named(SchemaBuilder.struct(), first, true);
+        fields.forEach(struct::field);
+        return struct.build();
+    }
+
+    private static boolean isNumber(ValueType type) {
+        return WHOLE_DIGITS.containsKey(type) || FLOATS.contains(type) || type == DECIMAL;
+    }
+
+    private static Schema number(Schema first, Schema second, Set<ValueType> both) {
+        if (!Collections.disjoint(both, FLOATS)) {
+            if (both.size() == 1) {
+                return first;
+            }
+            return fitsFloat64(first) && fitsFloat64(second) ? Schema.FLOAT64_SCHEMA : Schema.STRING_SCHEMA;
+        }
+        if (!both.contains(DECIMAL)) {
+            return Mark.LARGE.isOn(second) || wholeDigits(second) > wholeDigits(first) ? second : first;
+        }
+        if (first.type() == Schema.Type.STRUCT || second.type() == Schema.Type.STRUCT) {
+            return first.type() == Schema.Type.STRUCT ? first : second;
+        }
+        int scale = Math.max(scale(first), scale(second));
+        int wholeDigits = Math.max(wholeDigits(first), wholeDigits(second));
+        return wholeDigits == Integer.MAX_VALUE
+                ? Decimal.schema(scale)
+                : Decimal.builder(scale)
+                        .parameter(PRECISION, Integer.toString(wholeDigits + scale))
+                        .build();
+    }
+
+    private static boolean fitsFloat64(Schema number) {
+        return ConnectTypes.valueType(number) == DECIMAL
+                ? wholeDigits(number) <= FLOAT64_DIGITS - scale(number)
+                : !Mark.LARGE.isOn(number);
+    }
+
+    /** Returns the digits before the point; the largest number for a decimal without a precision. */
+    private static int wholeDigits(Schema number) {
+        String precision =
+                number.parameters() == null ? null : number.parameters().get(PRECISION);
+        return WHOLE_DIGITS.getOrDefault(
+                ConnectTypes.valueType(number),
+                precision == null ? Integer.MAX_VALUE : Integer.parseInt(precision) - scale(number));
+    }
+
+    private static int scale(Schema number) {
+        return Decimal.LOGICAL_NAME.equals(number.name())
+                ? Integer.parseInt(number.parameters().get(Decimal.SCALE_FIELD))
+                : 0;
+    }
+
+    /** A count of nanoseconds ends in the year 2262, so timestamps with so many digits are carried as text. */
+    private static Schema time(Schema first, Schema second, Set<ValueType> both) {
+        LogicalType one = Objects.requireNonNull(ConnectTypes.logicalType(first));
+        LogicalType other = Objects.requireNonNull(ConnectTypes.logicalType(second));
+        if (one == other) {
+            return first;
+        }
+        int digits = Math.max(one.fractionDigits(), other.fractionDigits());
+        LogicalType type =
+                switch (Collections.max(
+                        both, Comparator.comparing(List.of(DATE, LOCAL_TIMESTAMP, TIMESTAMP)::indexOf))) {
+                    case TIMESTAMP ->
+                        byDigits(
+                                digits,
+                                LogicalType.TIMESTAMP,
+                                LogicalType.MICRO_TIMESTAMP,
+                                LogicalType.ZONED_TIMESTAMP);
+                    case LOCAL_TIMESTAMP ->
+                        byDigits(
+                                digits,
+                                LogicalType.LOCAL_TIMESTAMP,
+                                LogicalType.LOCAL_MICRO_TIMESTAMP,
+                                LogicalType.ISO_TIMESTAMP);
+                    case TIME -> byDigits(digits, LogicalType.TIME, LogicalType.MICRO_TIME, LogicalType.NANO_TIME);
+                    case DURATION -> LogicalType.NANO_DURATION;
+                    default -> LogicalType.DATE;
+                };
+        return ConnectTypes.builder(type).build();
+    }
+
+    private static LogicalType byDigits(int digits, LogicalType millis, LogicalType micros, LogicalType nanos) {
+        return digits <= 3 ? millis : digits == 6 ? micros : nanos;
+    }
+
+    /** Returns the schema for records. */
+    public static Schema withoutMarks(Schema schema) {
+        return copy(schema, schema.isOptional(), false).build();
+    }
+
+    private static Schema withOptional(Schema schema, boolean isOptional) {
+        return schema.isOptional() == isOptional
+                ? schema
+                : copy(schema, isOptional, true).build();
+    }
+
+    private static SchemaBuilder copy(Schema schema, boolean isOptional, boolean keepsMarks) {
+        UnaryOperator<Schema> member = keepsMarks ? UnaryOperator.identity() : WiderTypes::withoutMarks;
+        SchemaBuilder copy =
+                switch (schema.type()) {
+                    case ARRAY -> SchemaBuilder.array(member.apply(schema.valueSchema()));
+                    case MAP -> SchemaBuilder.map(member.apply(schema.keySchema()), member.apply(schema.valueSchema()));
+                    default -> SchemaBuilder.type(schema.type());
+                };
+        if (schema.type() == Schema.Type.STRUCT) {
+            schema.fields().forEach(field -> copy.field(field.name(), member.apply(field.schema())));
+        }
+        return named(isOptional ? copy.optional() : copy, schema, keepsMarks);
+    }
+
+    private static SchemaBuilder named(SchemaBuilder builder, Schema like, boolean keepsMarks) {
+        Map<String, String> parameters = new LinkedHashMap<>(like.parameters() == null ? Map.of() : like.parameters());
+        if (!keepsMarks) {
+            Stream.of(Mark.values()).map(Mark::name).forEach(parameters::remove);
+        }
+        return builder.name(like.name()).version(like.version()).parameters(parameters);
+    }
+}
