@@ -3,6 +3,7 @@ package dev.millrace.connector.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.rows.type.LogicalType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -96,6 +97,20 @@ class ParquetSourceTest {
     void reads_the_durations_and_periods_that_only_the_footer_names() throws Exception {
         write("a", COUNTS, ARROW);
         assertThat(Worker.texts(read())).containsExactly("{'talk':'PT1M30S','laps':['PT1.5S'],'month':'2024-01'}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90000000000, MICRO_DURATION, PT1M30S", "90000000001, NANO_DURATION, PT1M30.000000001S"})
+    void nanoseconds_become_microseconds_unless_the_values_are_finer(long nanos, LogicalType type, String text)
+            throws Exception {
+        write(
+                "a",
+                "SELECT " + nanos + " AS a",
+                "'ARROW:schema': '"
+                        + "/////3AAAAAQAAAAAAAKAAwABgAFAAgACgAAAAABBAAMAAAACAAIAAAABAAIAAAABAAAAAEAAAAUAAAAEAAUAAgABg"
+                        + "AHAAwAAAAQABAAAAAAAAESEAAAABgAAAAEAAAAAAAAAAEAAABhAAYACAAGAAYAAAAAAAMA'");
+        assertThat(Worker.texts(read())).containsExactly("{'a':'" + text + "'}");
+        assertThat(read().get(0).valueSchema().field("a").schema().name()).isEqualTo(type.schemaName());
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ final class ColumnHints {
     private final Set<String> withValues = new HashSet<>();
     private final Set<String> withLargeNumbers = new HashSet<>();
 
+    /** As nanoseconds, their least or greatest number has a part of a microsecond. */
+    private final Set<String> withLastDigits = new HashSet<>();
+
     /** @param keepsPlainNumbers whether durations, periods and columns without a type are the numbers that they are stored as */
     ColumnHints(ParquetMetadata footer, boolean keepsPlainNumbers, Consumer<String> warnings) {
         this.writer = String.valueOf(footer.getFileMetaData().getCreatedBy());
@@ -79,6 +83,10 @@ final class ColumnHints {
                 .anyMatch(end ->
                         end instanceof Long number && (number > FLOAT64_WHOLE_MAX || number < -FLOAT64_WHOLE_MAX))) {
             withLargeNumbers.add(path);
+        }
+        if (ends.stream()
+                .anyMatch(end -> end instanceof Long number && number % TimeUnit.MICROSECONDS.toNanos(1) != 0)) {
+            withLastDigits.add(path);
         }
     }
 
@@ -146,7 +154,7 @@ final class ColumnHints {
 
     private LoadedType ownType(PrimitiveType column, String path, boolean isOptional) {
         ArrowTypes.Count count = column.getPrimitiveTypeName() == PrimitiveTypeName.INT64 ? counts.get(path) : null;
-        LoadedType counted = count == null || keepsPlainNumbers ? null : counted(count, isOptional);
+        LoadedType counted = count == null || keepsPlainNumbers ? null : counted(count, path, isOptional);
         if (counted != null) {
             return counted;
         }
@@ -166,15 +174,27 @@ final class ColumnHints {
         return ScalarTypes.loaded(column, isOptional, hint, withInfinity.contains(path));
     }
 
-    private static @Nullable LoadedType counted(ArrowTypes.Count count, boolean isOptional) {
+    /** pandas counts nanoseconds whatever its values are, and databases have no duration for them. So the statistics decide. */
+    private LoadedType durations(TimeUnit unit, String path, boolean isOptional) {
+        boolean keepsNanos = unit == TimeUnit.NANOSECONDS && withLastDigits.contains(path);
+        return LoadedType.ofJava(
+                ConnectTypes.builder(keepsNanos ? LogicalType.NANO_DURATION : LogicalType.MICRO_DURATION),
+                isOptional,
+                value -> {
+                    Duration whole = Duration.of((Long) value, unit.toChronoUnit());
+                    Duration kept = keepsNanos ? whole : whole.truncatedTo(ChronoUnit.MICROS);
+                    if (!kept.equals(whole)) {
+                        warnings.accept(
+                                "Column '" + path
+                                        + "' has durations with a part of a microsecond, which is cut; to keep it, write them as text");
+                    }
+                    return kept;
+                });
+    }
+
+    private @Nullable LoadedType counted(ArrowTypes.Count count, String path, boolean isOptional) {
         if (count instanceof ArrowTypes.Duration duration) {
-            return LoadedType.ofJava(
-                    ConnectTypes.builder(
-                            duration.unit() == TimeUnit.NANOSECONDS
-                                    ? LogicalType.NANO_DURATION
-                                    : LogicalType.MICRO_DURATION),
-                    isOptional,
-                    value -> Duration.of((Long) value, duration.unit().toChronoUnit()));
+            return durations(duration.unit(), path, isOptional);
         }
         LongFunction<String> periods = PandasPeriods.of(((ArrowTypes.Period) count).frequency());
         return periods == null
