@@ -121,8 +121,8 @@ class SpreadsheetTest {
 
     @Test
     void a_blank_after_each_separator_is_no_part_of_a_cell() throws IOException {
-        String text = "id, name\n1, Ann\n2, \"Lee, Bo\"\n";
-        assertThat(read("a.csv", text)).containsExactly(List.of(1L, "Ann"), List.of(2L, "Lee, Bo"));
+        String text = "id, name\n1, Ann\n2, \"Lee, Bo\"\n9,\"Al\"\n";
+        assertThat(read("a.csv", text)).containsExactly(List.of(1L, "Ann"), List.of(2L, "Lee, Bo"), List.of(9L, "Al"));
         assertThat(read("a.csv", text + "3, Cy\n")).containsExactly(List.of(3L, "Cy"));
         assertThat(read("b.csv", "id,name\n4, Di\n")).containsExactly(List.of(4L, " Di"));
     }

@@ -22,17 +22,18 @@ record TableReading(char separator, List<SampleRow> rows, int headerIndex, int c
         return columnCount > 1 && (values.isEmpty() || regularity() > 0.5);
     }
 
-    /** Returns whether a blank follows each separator, in the header and in rows of values. */
+    /** Returns whether a blank follows each separator of the header, and most of the others. A quote may come without one. */
     boolean isPadded() {
-        return columnCount > 1
-                && !values.isEmpty()
-                && rows.stream()
-                        .skip(headerIndex)
-                        .flatMap(row -> Arrays.stream(row.columns())
-                                .limit(row.filledLength())
-                                .skip(1))
-                        .allMatch(cell -> cell.startsWith(" "))
-                && rows.get(headerIndex).filledLength() > 1;
+        return !values.isEmpty() && paddedShare(List.of(rows.get(headerIndex))) == 1 && paddedShare(values) > 0.5;
+    }
+
+    private static double paddedShare(List<SampleRow> of) {
+        return of.stream()
+                .flatMap(row ->
+                        Arrays.stream(row.columns()).limit(row.filledLength()).skip(1))
+                .mapToInt(cell -> cell.startsWith(" ") ? 1 : 0)
+                .average()
+                .orElse(0);
     }
 
     private double regularity() {
