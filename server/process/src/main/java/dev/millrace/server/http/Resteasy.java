@@ -32,7 +32,7 @@ final class Resteasy {
                 .toList();
         deployment.setResources(served);
         deployment.setProviders(Stream.concat(
-                        Stream.of(new CallerFilter()),
+                        Stream.of(new CallerFilter(), new JsonSizeFilter()),
                         resources.stream().filter(resource -> !served.contains(resource)))
                 .toList());
         deployment.getDefaultContextObjects().put(Caller.class, Caller.ANYONE);

@@ -28,6 +28,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -266,6 +268,22 @@ class HttpServerTest {
                 .endsWith("length 40000");
         assertThat(answer(send(chunked + "9c41\r\n" + "x".repeat(40_001) + "\r\n0\r\n\r\n")))
                 .startsWith("HTTP/1.1 413 ");
+    }
+
+    @Test
+    void refuses_a_json_object_with_more_than_ten_thousand_members() throws IOException {
+        String head =
+                "POST /length HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Type: application/json\r\n";
+        String most = IntStream.range(0, 10_000)
+                .mapToObj(i -> "\"n" + i + "\":1")
+                .collect(Collectors.joining(",", "[{", "}]"));
+        String more = most.replace("}", ",\"last\":1}");
+
+        assertThat(answer(send(head + "Content-Length: " + most.length() + "\r\n\r\n" + most)))
+                .endsWith("length " + most.length());
+        assertThat(answer(send(head + "Content-Length: " + more.length() + "\r\n\r\n" + more)))
+                .startsWith("HTTP/1.1 413 ")
+                .contains("more than 10000 members");
     }
 
     @Test
