@@ -48,10 +48,12 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
     @Override
     public AccessRule<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> rule() {
         return (request, rights, callback, next) -> {
-            if (!rights.allowsOnClusterQuietly(AclOperation.ALTER)) {
-                rights.requireOnCluster(AclOperation.CLUSTER_ACTION);
+            if (rights.allowsOnClusterQuietly(AclOperation.ALTER)
+                    || rights.allowsOnCluster(AclOperation.CLUSTER_ACTION)) {
+                next.handle(request, callback);
+            } else {
+                callback.answer(refusal(request.body().markers()));
             }
-            next.handle(request, callback);
         };
     }
 
@@ -80,6 +82,17 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest,
                                 outcome -> written.complete(part, new Written(entry.producerId(), partition, outcome)));
             }
         }
+    }
+
+    /** Kafka's own answer to a failure has such a hash map. */
+    static WriteTxnMarkersResponseData refusal(List<TxnMarkerEntry> markers) {
+        return answer(
+                markers,
+                markers.stream()
+                        .flatMap(marker -> marker.partitions().stream()
+                                .map(partition -> new Written(
+                                        marker.producerId(), partition, Errors.CLUSTER_AUTHORIZATION_FAILED)))
+                        .toList());
     }
 
     static WriteTxnMarkersResponseData answer(List<TxnMarkerEntry> markers, List<Written> written) {

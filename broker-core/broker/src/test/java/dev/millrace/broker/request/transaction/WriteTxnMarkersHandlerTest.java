@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.TransactionResult;
+import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 import org.junit.jupiter.api.Test;
 
 class WriteTxnMarkersHandlerTest {
@@ -27,5 +29,21 @@ class WriteTxnMarkersHandlerTest {
                         .get(0)
                         .topics())
                 .hasSize(1 << BITS);
+    }
+
+    @Test
+    void refuses_each_partition_of_a_caller_without_rights() {
+        var marker = new TxnMarkerEntry(
+                7, (short) 0, 0, TransactionResult.ABORT, List.of(new TopicPartition("a", 3)), (short) 0);
+
+        assertThat(WriteTxnMarkersHandler.refusal(List.of(marker))
+                        .markers()
+                        .get(0)
+                        .topics()
+                        .get(0)
+                        .partitions())
+                .singleElement()
+                .satisfies(partition ->
+                        assertThat(partition.errorCode()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code()));
     }
 }
