@@ -21,6 +21,9 @@ public final class Warnings {
 
     private static final int LENGTH_MAX = 500;
 
+    /** Our own warnings are written for users, and may be lists. */
+    private static final int OWN_LENGTH_MAX = 4_000;
+
     /** A shorter message of an error may be part of any text. */
     private static final int MESSAGE_LENGTH_MIN = 10;
 
@@ -37,7 +40,8 @@ public final class Warnings {
 
     /** Adds a warning that was logged with an exception. */
     public void add(String logger, String text, @Nullable Throwable thrown) {
-        String kept = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "..." : text;
+        int lengthMax = logger.startsWith("dev.millrace.connector.") ? OWN_LENGTH_MAX : LENGTH_MAX;
+        String kept = text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text;
         add(kept, new Origin(logger, thrown != null && Outages.explain(thrown)));
     }
 

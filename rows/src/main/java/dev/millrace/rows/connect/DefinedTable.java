@@ -28,7 +28,12 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
         SchemaBuilder struct = SchemaBuilder.struct().name(rows.name()).parameter(TABLE, RecordJson.write(table));
         for (Field field : rows.fields()) {
             ColumnDefinition column = columns.get(field.name());
-            struct.field(field.name(), withColumn(field.schema(), column == null ? null : RecordJson.write(column)));
+            String text = column == null ? null : RecordJson.write(column);
+            if (text != null && isStruct(field)) {
+                struct.parameter(COLUMN + "." + field.name(), text).field(field.name(), field.schema());
+            } else {
+                struct.field(field.name(), text == null ? field.schema() : withColumn(field.schema(), text));
+            }
         }
         return struct.build();
     }
@@ -57,7 +62,9 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
         try {
             Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
             for (Field field : rows.fields()) {
-                String text = parameter(field.schema(), COLUMN);
+                String text = isStruct(field)
+                        ? parameter(rows, COLUMN + "." + field.name())
+                        : parameter(field.schema(), COLUMN);
                 ColumnDefinition column = text == null ? null : RecordJson.read(text, ColumnDefinition.class);
                 if (column != null && column.name().equals(field.name())) {
                     columns.put(field.name(), column);
@@ -67,6 +74,11 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
         } catch (ValueException e) {
             throw new ValueException("has a damaged definition of its table in its schema");
         }
+    }
+
+    /** The values of such a field, a decimal with a variable scale, have its schema themselves. Their row's schema has the definition. */
+    private static boolean isStruct(Field field) {
+        return field.schema().type() == Schema.Type.STRUCT;
     }
 
     private static @Nullable String parameter(Schema schema, String name) {

@@ -88,4 +88,9 @@ public class JdbcSinkConnector extends SinkConnector {
     public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         return new JdbcSinkConfig(translation.apply(settings)).rowIdentity();
     }
+
+    /** Tells Millrace which of the described tables don't fit their targets, before the first row. */
+    public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
+        return TargetCheck.mismatches(translation.apply(settings), tables);
+    }
 }

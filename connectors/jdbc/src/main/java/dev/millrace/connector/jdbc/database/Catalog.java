@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the definitions of tables. Names match in any case; an exact match comes first. */
@@ -34,6 +35,9 @@ public final class Catalog {
             "GLOBAL TEMPORARY",
             "LOCAL TEMPORARY",
             "TEMPORARY TABLE");
+
+    /** The types of tables that have their own rows and keys. */
+    public static final Set<String> STORED = Set.of("TABLE", "PARTITIONED TABLE");
 
     private static final int READ_ATTEMPTS = 3;
 
@@ -145,6 +149,17 @@ public final class Catalog {
         return names(
                 connection.getMetaData().getIndexInfo(table.parts().get(0), null, table.table(), true, true),
                 "COLUMN_NAME");
+    }
+
+    public static boolean hasRows(Handle handle, Dialect dialect, TableName table) {
+        return handle.select("SELECT 1 FROM " + dialect.quote(table) + " LIMIT 1")
+                .mapTo(Integer.class)
+                .findFirst()
+                .isPresent();
+    }
+
+    public static boolean hasSchema(Connection connection, String name) throws SQLException {
+        return names(connection.getMetaData().getSchemas(), "TABLE_SCHEM").contains(name);
     }
 
     /** Where a table is, in the database's own names; a null part does not exist in this kind of database. */

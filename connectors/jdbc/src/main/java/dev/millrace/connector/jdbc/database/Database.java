@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.support.Contact;
 import java.sql.BatchUpdateException;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
@@ -37,6 +38,8 @@ public final class Database implements AutoCloseable {
 
     /** Keeps the tasks of this worker from writing while one defines a table, where the database does not. */
     private static final ReadWriteLock DEFINITIONS = new ReentrantReadWriteLock();
+
+    private static final int DEFINITION_MS_MAX = (int) TimeUnit.HOURS.toMillis(12);
 
     private final ConnectionConfig config;
     private final Contact contact;
@@ -164,6 +167,24 @@ public final class Database implements AutoCloseable {
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
         start(DEFINITIONS.writeLock(), handle -> handle.execute(sql)).await();
+    }
+
+    /** Runs a transaction that defines something. It may read all rows of a table, so its silence is no outage. */
+    public void defineAll(HandleConsumer<SQLException> work) {
+        start(DEFINITIONS.writeLock(), handle -> {
+                    Connection open = handle.getConnection();
+                    int timeoutMs = open.getNetworkTimeout();
+                    contact.onRequestEnd(this);
+                    open.setNetworkTimeout(Runnable::run, timeoutMs == 0 ? 0 : Math.max(timeoutMs, DEFINITION_MS_MAX));
+                    try {
+                        work.useHandle(handle);
+                    } finally {
+                        if (!open.isClosed()) {
+                            open.setNetworkTimeout(Runnable::run, timeoutMs);
+                        }
+                    }
+                })
+                .await();
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.definition;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class Engine {
 
     /** The parts of a table that its catalog has. */
-    public record Found(String options, List<ColumnDefinition> columns, List<Constraint> constraints) {}
+    public record Found(String options, List<ColumnDefinition> columns, List<Constraint> constraints) {
+
+        public static final Found NOTHING = new Found("", List.of(), List.of());
+    }
 
     final Dialect dialect;
     final SqlTokens.Syntax syntax;
@@ -68,6 +72,13 @@ public abstract class Engine {
      * @param omissions gets the parts that a definition can't hold
      */
     public abstract Found read(Handle handle, TableName table, Omissions omissions);
+
+    /** Reads a table, or nothing of a view. */
+    public Found readAny(Handle handle, TableName table, Omissions omissions) throws SQLException {
+        return Catalog.find(handle.getConnection(), dialect, table, Catalog.STORED) == null
+                ? Found.NOTHING
+                : read(handle, table, omissions);
+    }
 
     /** Adds the routines and other objects of these tables' schemas that belong to no table. */
     public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {}
@@ -130,7 +141,7 @@ public abstract class Engine {
         return "CURRENT_TIMESTAMP";
     }
 
-    /** Returns the type that an indexed text column needs; null if the usual one will do. */
+    /** Returns the type for text in a unique or foreign key; null if the usual one will do. It can grow until the key is added. */
     public @Nullable String indexedText(long length) {
         return null;
     }

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -55,15 +54,10 @@ public final class Fragments {
 
     /** Returns whether text is a type or a collation, and no more. The type of an extension may have any name before its sizes. */
     public boolean isType(String sql) {
-        List<Token> tokens = SqlTokens.of(sql, syntax);
-        return tokens.stream()
-                .allMatch(token -> token.isGroup()
-                        ? isHarmless(token.text())
-                        : isHarmless(token.text()) && !CLAUSES.contains(lower(token)) && !isOperator(token));
-    }
-
-    private static boolean isOperator(Token token) {
-        return token.text().length() == 1 && "+-*/%<>=!~&|^,".contains(token.text());
+        return SqlTokens.of(sql, syntax).stream()
+                .allMatch(token -> isSign(token)
+                        ? "[].".contains(token.text())
+                        : isHarmless(token.text()) && !CLAUSES.contains(lower(token)));
     }
 
     private boolean isHarmless(String sql, int depth, boolean allowsCommas) {
@@ -74,7 +68,13 @@ public final class Fragments {
             brackets += token.is("[") ? 1 : token.is("]") ? -1 : 0;
             boolean harmless;
             if (token.isGroup()) {
-                harmless = depth < DEPTH_MAX && mayCall(before, second) && isHarmless(token.inside(), depth + 1, true);
+                boolean isPrefix = before != null
+                        && before.text().startsWith("`")
+                        && token.text().matches("\\(\\d+\\)")
+                        && syntax.escapesByBackslash();
+                harmless = depth < DEPTH_MAX
+                        && (isPrefix || mayCall(before, second))
+                        && isHarmless(token.inside(), depth + 1, true);
             } else if (token.is(",")) {
                 harmless = allowsCommas || brackets > 0;
             } else {

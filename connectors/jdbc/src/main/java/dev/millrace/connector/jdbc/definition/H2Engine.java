@@ -20,7 +20,7 @@ final class H2Engine extends Engine {
 
     private static final String COLUMNS = """
             SELECT COLUMN_NAME, DATA_TYPE_SQL(TABLE_SCHEMA, TABLE_NAME, 'TABLE', DTD_IDENTIFIER),
-              CASE WHEN DATA_TYPE LIKE 'CHARACTER%' AND CHARACTER_MAXIMUM_LENGTH < 1000000000 THEN CHARACTER_MAXIMUM_LENGTH END,
+              CASE WHEN UPPER(DATA_TYPE) LIKE 'CHARACTER%' AND CHARACTER_MAXIMUM_LENGTH < 1000000000 THEN CHARACTER_MAXIMUM_LENGTH END,
               IS_NULLABLE = 'NO', COLUMN_DEFAULT, 'ON UPDATE ' || COLUMN_ON_UPDATE,
               CASE IDENTITY_GENERATION WHEN 'ALWAYS' THEN 'IDENTITY_ALWAYS' WHEN 'BY DEFAULT' THEN 'IDENTITY' END, IDENTITY_BASE - 1
             FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""";
@@ -50,9 +50,9 @@ final class H2Engine extends Engine {
             WHERE I.TABLE_SCHEMA = ? AND I.TABLE_NAME = ? AND NOT I.IS_GENERATED GROUP BY I.INDEX_NAME ORDER BY 2""";
 
     private static final String OMITTED = """
-            SELECT 'trigger', TRIGGER_NAME FROM INFORMATION_SCHEMA.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ?1 AND EVENT_OBJECT_TABLE = ?2
+            SELECT 'trigger', TRIGGER_NAME FROM INFORMATION_SCHEMA.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND EVENT_OBJECT_TABLE = ?
             UNION SELECT CASE WHEN DOMAIN_NAME IS NULL THEN 'expression of generated column' ELSE 'domain of' END, TABLE_NAME || '.' || COLUMN_NAME
-            FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = ?1 AND TABLE_NAME = ?2 AND (IS_GENERATED = 'ALWAYS' OR DOMAIN_NAME IS NOT NULL)""";
+            FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND (IS_GENERATED = 'ALWAYS' OR DOMAIN_NAME IS NOT NULL)""";
 
     H2Engine(Dialect dialect) {
         super("h2", dialect, new SqlTokens.Syntax("'\"`", false));
@@ -79,7 +79,7 @@ final class H2Engine extends Engine {
         for (String query : List.of(CONSTRAINTS, INDEXES)) {
             handle.select(query, name).map((row, context) -> constraint(row)).forEach(constraints::add);
         }
-        addAll(handle.select(OMITTED, name), omissions);
+        addAll(handle.select(OMITTED, name[0], name[1], name[0], name[1]), omissions);
         return new Found("", columns, constraints);
     }
 
@@ -99,14 +99,20 @@ final class H2Engine extends Engine {
     public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {
         for (String schema : schemas) {
             addAll(handle.select("""
-                            SELECT 'function', ROUTINE_NAME FROM INFORMATION_SCHEMA.ROUTINES WHERE ROUTINE_SCHEMA = ?1
-                            UNION SELECT 'sequence', SEQUENCE_NAME FROM INFORMATION_SCHEMA.SEQUENCES WHERE SEQUENCE_SCHEMA = ?1""", schema), omissions);
+                            SELECT 'function', ROUTINE_NAME FROM INFORMATION_SCHEMA.ROUTINES WHERE ROUTINE_SCHEMA = ?
+                            UNION SELECT 'sequence', SEQUENCE_NAME FROM INFORMATION_SCHEMA.SEQUENCES WHERE SEQUENCE_SCHEMA = ?""", schema, schema), omissions);
         }
     }
 
     @Override
     public String usualSchema() {
         return "PUBLIC";
+    }
+
+    /** A database may fold its names to lower case. */
+    @Override
+    String unlessUsual(String schema) {
+        return schema.equalsIgnoreCase(usualSchema()) ? "" : schema;
     }
 
     @Override

@@ -51,6 +51,7 @@ final class MySqlEngine extends Engine {
             Pattern.compile("(?i)-?[\\d.]+|current_timestamp(\\(\\d?\\))?|0x\\p{XDigit}+|[bx]'\\w*'");
 
     private static final int INDEXED_CHARACTERS_MAX = 768;
+    private static final int USUAL_CHARACTERS = 255;
     private static final int PREFIX_CHARACTERS = 191;
 
     MySqlEngine(Dialect dialect) {
@@ -86,6 +87,7 @@ final class MySqlEngine extends Engine {
                 columns.add(column(
                         item,
                         tokens,
+                        charset,
                         last,
                         clause -> omissions.add(
                                 clause, table.table() + "." + tokens.get(0).name())));
@@ -111,7 +113,8 @@ final class MySqlEngine extends Engine {
         return new Found(charset, columns, constraints);
     }
 
-    private ColumnDefinition column(String sql, List<Token> tokens, long last, Consumer<String> omitted) {
+    private ColumnDefinition column(
+            String sql, List<Token> tokens, String charset, long last, Consumer<String> omitted) {
         Map<String, String> clauses = clauses(sql, tokens);
         if (clauses.containsKey("GENERATED")) {
             omitted.accept("expression of generated column");
@@ -126,13 +129,14 @@ final class MySqlEngine extends Engine {
         if (clauses.containsKey("CHECK") && !isJson) {
             omitted.accept("check of");
         }
+        String collation = joined(clauses, "CHARACTER", "COLLATE");
         Matcher length = LENGTH.matcher(type);
         String defaultValue = clauses.getOrDefault("DEFAULT", "").replaceFirst("^DEFAULT ", "");
         return new ColumnDefinition(
                 tokens.get(0).name(),
                 isJson ? "json" : type,
                 length.matches() ? Long.parseLong(length.group(1)) : 0,
-                isJson ? "" : joined(clauses, "CHARACTER", "COLLATE"),
+                isJson || charset.endsWith(" " + collation.replace(' ', '=')) ? "" : collation,
                 clauses.containsKey("NOT"),
                 defaultValue.equals("NULL") ? "" : defaultValue,
                 joined(clauses, "ON", "INVISIBLE"),
@@ -236,7 +240,9 @@ final class MySqlEngine extends Engine {
 
     @Override
     public @Nullable String indexedText(long length) {
-        return length > 0 && length <= INDEXED_CHARACTERS_MAX ? MySqlDialect.exactText(length) : null;
+        return length <= INDEXED_CHARACTERS_MAX
+                ? MySqlDialect.exactText(length == 0 ? USUAL_CHARACTERS : length)
+                : null;
     }
 
     @Override

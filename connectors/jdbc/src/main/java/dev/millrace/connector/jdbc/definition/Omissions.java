@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Collects what a copy leaves out, for one line. */
 public final class Omissions {
 
-    private static final int NAMES_MAX = 50;
+    private static final Logger LOG = LoggerFactory.getLogger(Omissions.class);
+    private static final int NAMES_MAX = 64;
+    private static final int LENGTH_MAX = 3_500;
 
     private final Map<String, Set<String>> byKind = new LinkedHashMap<>();
 
@@ -20,17 +24,28 @@ public final class Omissions {
         byKind.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
     }
 
-    /** Returns the list and forgets it; null if it is empty. */
+    /** Returns the list and forgets it; null if it is empty. A long list names fewer of each kind, and the log has all. */
     public @Nullable String take() {
-        String text = byKind.entrySet().stream()
-                .map(kind -> kind.getKey() + " " + listed(kind.getValue()))
-                .collect(Collectors.joining("; "));
+        String all = text(Integer.MAX_VALUE);
+        String text = all;
+        for (int names = NAMES_MAX; names > 0 && text.length() > LENGTH_MAX; names /= 2) {
+            text = text(names);
+        }
+        if (!text.equals(all)) {
+            LOG.info("left out: {}", all);
+        }
         byKind.clear();
         return text.isEmpty() ? null : text;
     }
 
-    private static String listed(Set<String> names) {
-        return names.stream().limit(NAMES_MAX).map(Printable::line).collect(Collectors.joining(", "))
-                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+    private String text(int namesMax) {
+        return byKind.entrySet().stream()
+                .map(kind -> kind.getKey() + " " + listed(kind.getValue(), namesMax))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String listed(Set<String> names, int max) {
+        return names.stream().limit(max).map(Printable::line).collect(Collectors.joining(", "))
+                + (names.size() > max ? " and " + (names.size() - max) + " more, which the log names" : "");
     }
 }

@@ -103,6 +103,8 @@ final class PostgresEngine extends Engine {
             SELECT o.kind, o.name FROM (
               SELECT CASE prokind WHEN 'a' THEN 'aggregate' WHEN 'p' THEN 'procedure' ELSE 'function' END, proname, pronamespace, oid, 'pg_proc'::regclass FROM pg_proc
               UNION ALL SELECT 'extension', extname, extnamespace, oid, 'pg_extension'::regclass FROM pg_extension
+              UNION ALL SELECT 'privileges on schema', nspname, oid, oid, 'pg_namespace'::regclass FROM pg_namespace s
+                WHERE nspacl::text <> coalesce((SELECT initprivs::text FROM pg_init_privs WHERE objoid = s.oid AND classoid = 'pg_namespace'::regclass), '')
               UNION ALL SELECT 'sequence', relname, relnamespace, oid, 'pg_class'::regclass FROM pg_class s WHERE relkind = 'S'
                 AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE refobjid = s.oid AND classid = 'pg_attrdef'::regclass)
               UNION ALL SELECT 'type', typname, typnamespace, oid, 'pg_type'::regclass FROM pg_type t
@@ -331,7 +333,7 @@ final class PostgresEngine extends Engine {
         String using =
                 switch (column.type().kind()) {
                     case BOOLEAN -> toText ? "" : " USING " + name + "::integer";
-                    case FLOAT32 -> " USING " + name + "::text::" + type;
+                    case FLOAT32, FLOAT64 -> " USING " + name + "::text::" + type;
                     default -> "";
                 };
         execute(handle, "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name + " TYPE " + type + using);

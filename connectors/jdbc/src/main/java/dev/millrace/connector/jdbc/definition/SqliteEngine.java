@@ -55,7 +55,7 @@ final class SqliteEngine extends Engine {
         Token list = statement.stream().filter(Token::isGroup).findFirst().orElse(null);
         if (list == null || !statement.get(1).is("TABLE")) {
             omissions.add("module of virtual table", name);
-            return new Found("", List.of(), List.of());
+            return Found.NOTHING;
         }
         String options = statement.stream()
                 .skip(statement.indexOf(list) + 1L)
@@ -113,8 +113,8 @@ final class SqliteEngine extends Engine {
     private static List<ColumnDefinition> columns(
             Handle handle, String table, Map<String, String> collations, Sequence sequence) {
         return handle.select("""
-                        SELECT name, type, "notnull", dflt_value, pk > 0 AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')
-                        FROM pragma_table_xinfo(?1) ORDER BY cid""", table)
+                        SELECT name, type, "notnull", dflt_value, pk > 0 AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk')
+                        FROM pragma_table_xinfo(?) ORDER BY cid""", table, table)
                 .map((row, context) -> new ColumnDefinition(
                         text(row, 1),
                         text(row, 2),

@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sink.row.RowIdentity;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.TableNames;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.waiting.Patience;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
@@ -26,12 +27,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class JdbcSinkConfig {
+
+    private static final Pattern SCHEMA_IN_URL = Pattern.compile("(?i)[?&;](current)?schema=|search_path");
 
     private final AbstractConfig settings;
     private final String connector;
@@ -117,12 +122,31 @@ public final class JdbcSinkConfig {
                 .map(type -> type.strip().toUpperCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
         return new Tables.Rules(
+                rules.tables(),
                 types.isEmpty() ? Catalog.WRITABLE : types,
                 settings.getBoolean(Settings.AUTO_CREATE),
                 settings.getBoolean(Settings.AUTO_EVOLVE),
                 settings.getBoolean(Settings.EVOLVE_REQUIRED),
                 upper(Settings.QUOTE).equals("NEVER"),
                 connection.zone());
+    }
+
+    /** Returns null unless the sink works from descriptions. */
+    DescribedTables.@Nullable Rules descriptionRules() {
+        if (!settings.getBoolean(Settings.TABLE_DESCRIPTION)) {
+            return null;
+        }
+        TableNames names = rules.tables();
+        boolean namesSchema =
+                SCHEMA_IN_URL.matcher(settings.getString(ConnectionConfig.URL)).find();
+        // SQLite's own types only fit values that are read as it stores them.
+        return new DescribedTables.Rules(
+                names.format().equals("${topic}") && names.mapping().isEmpty() && !namesSchema,
+                !tableRules().foldsNames()
+                        && (!(dialect() instanceof SqliteDialect)
+                                || rules.fields().mixesTypes()),
+                rules.action() == Row.Action.UPSERT && rules.primaryKey().usesRecordKey(),
+                names::spelling);
     }
 
     Patience patience() {
@@ -251,6 +275,8 @@ public final class JdbcSinkConfig {
     /** Returns the rows of records. The caller closes it. */
     public RowIdentity rowIdentity() {
         return new RowIdentity(
-                rules, () -> Database.connect(connection()), database -> new Tables(database, dialect(), tableRules()));
+                rules,
+                () -> Database.connect(connection()),
+                database -> new Tables(database, dialect(), tableRules(), null));
     }
 }

@@ -102,13 +102,7 @@ final class Partitions {
     Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
         this.offsets = offsets;
         this.progress = new Progress(offsets != null && config.startsAtBeginning());
-        this.restarts = offsets == null
-                ? null
-                : new Restarts(
-                        config,
-                        offsets,
-                        progress,
-                        record -> tables.isEmpty(config.rowRules().tables().of(record)));
+        this.restarts = offsets == null ? null : new Restarts(config, offsets, progress, tables::isEmpty);
         this.waiting = waiting;
         this.rules = config.rowRules();
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;

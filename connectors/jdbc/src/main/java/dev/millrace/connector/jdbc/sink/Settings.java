@@ -16,6 +16,7 @@ public final class Settings {
     static final String AUTO_CREATE = "auto.create";
     static final String AUTO_EVOLVE = "auto.evolve";
     static final String EVOLVE_REQUIRED = "auto.evolve.required";
+    static final String TABLE_DESCRIPTION = "table.description";
     static final String MIXED_TYPES = "mixed.types";
     static final String VALIDATE = "connection.validate";
     static final String TABLE_NAME_FORMAT = "table.name.format";
@@ -86,6 +87,13 @@ public final class Settings {
                     false,
                     ConfigDef.Importance.LOW,
                     "Whether auto.evolve adds the column of a required field without a default too. That column allows null.")
+            .define(
+                    TABLE_DESCRIPTION,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether new tables get the schema, types, defaults, keys and indexes that their source describes, and sequences are moved."
+                            + " With auto.evolve, the columns that the sink has made grow.")
             .define(
                     MIXED_TYPES,
                     ConfigDef.Type.BOOLEAN,

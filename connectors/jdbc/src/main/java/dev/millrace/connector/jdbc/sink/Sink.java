@@ -1,16 +1,22 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.TopicIds;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -62,6 +68,11 @@ public final class Sink implements AutoCloseable {
     private final Partitions partitions;
     private final SinkWriter writer;
     private final WriteBehind behind;
+    private final @Nullable DescribedTables described;
+
+    /** The topics whose first partition this task has. It looks after their tables. */
+    private final Set<String> ownTopics = new HashSet<>();
+
     private int failures;
     private long checkedMs;
 
@@ -82,11 +93,31 @@ public final class Sink implements AutoCloseable {
                 config.patience(),
                 host.heldBytesMax(),
                 clockMs);
-        Tables tables = new Tables(database, config.dialect(), config.tableRules());
+        this.described = describedTables(config, database, stored);
+        Tables tables = new Tables(database, config.dialect(), config.tableRules(), described);
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
         this.checkedMs = clockMs.getAsLong();
+    }
+
+    /** Returns null unless the sink works from descriptions. */
+    static @Nullable DescribedTables describedTables(
+            JdbcSinkConfig config, Database database, @Nullable SinkOffsets offsets) {
+        DescribedTables.Rules rules = config.descriptionRules();
+        if (rules == null) {
+            return null;
+        }
+        TableNotes notes = new TableNotes(
+                database, config.dialect(), offsets == null ? null : offsets.notesStore(), config.connector());
+        Set<String> begun = new HashSet<>();
+        if (offsets != null) {
+            database.attempt(FAILED, () -> {
+                offsets.read().keySet().forEach(partition -> begun.add(partition.topic()));
+                notes.reload();
+            });
+        }
+        return new DescribedTables(database, Engine.of(config.dialect()), notes, rules, begun);
     }
 
     /**
@@ -122,12 +153,27 @@ public final class Sink implements AutoCloseable {
         behind.release(assigned);
         endIdleTransactions();
         Map<String, String> topicIds = offsets == null ? Map.of() : TopicIds.of(assigned, context);
-        database.attempt(FAILED, () -> partitions.open(assigned, topicIds).forEach(context::offset));
+        Set<String> topics = topicsOfFirst(assigned);
+        ownTopics.addAll(topics);
+        database.attempt(FAILED, () -> {
+            if (described != null && offsets != null) {
+                described.emptied().find(topics, offsets::rewind);
+            }
+            partitions.open(assigned, topicIds).forEach(context::offset);
+        });
+    }
+
+    private static Set<String> topicsOfFirst(Collection<TopicPartition> partitions) {
+        return partitions.stream()
+                .filter(partition -> partition.partition() == 0)
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
     }
 
     public void close(Collection<TopicPartition> revoked) {
         behind.release(revoked);
         revoked.forEach(partitions::close);
+        ownTopics.removeAll(topicsOfFirst(revoked));
     }
 
     /**
@@ -139,6 +185,9 @@ public final class Sink implements AutoCloseable {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
         List<SinkRecord> batch = new ArrayList<>(records);
+        if (described != null) {
+            described.completion().onRecords(batch.size());
+        }
         if (!checks && behind.offer(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);
@@ -157,7 +206,7 @@ public final class Sink implements AutoCloseable {
             writer.forget();
             throw retry(e, clockMs.getAsLong() - startMs);
         }
-        if (!waiting.isEmpty() || offsets != null) {
+        if (!waiting.isEmpty() || offsets != null || described != null) {
             // Kafka's worker calls an idle task once a minute.
             context.timeout(waiting.isEmpty() ? CHECK_INTERVAL_MS : WAITING_INTERVAL_MS);
         }
@@ -168,6 +217,13 @@ public final class Sink implements AutoCloseable {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
         put(List.of());
         partitions.onEndOfInput();
+        try {
+            if (described != null) {
+                described.completion().onEndOfInput(ownTopics);
+            }
+        } catch (JdbiException e) {
+            throw retry(e, 0);
+        }
     }
 
     /** Returns the offsets that the worker may commit. */
@@ -199,6 +255,9 @@ public final class Sink implements AutoCloseable {
     private void check() {
         try {
             partitions.reload();
+            if (described != null) {
+                described.completion().onCheck(clockMs.getAsLong(), ownTopics);
+            }
             database.contact().onSuccess(this);
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {

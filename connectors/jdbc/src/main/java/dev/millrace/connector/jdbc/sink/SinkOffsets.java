@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.RecordDigest;
-import dev.millrace.connector.jdbc.sink.row.TableNames;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -135,6 +135,16 @@ final class SinkOffsets {
         return missing;
     }
 
+    /** Uses the table as it is, and returns whether it exists. */
+    boolean findTable() {
+        Catalog.Table found = find();
+        if (found != null) {
+            table = found.name();
+            columns = names(found);
+        }
+        return found != null;
+    }
+
     /** The sink works without these columns, so a missing right or a lock does not stop it. */
     private void addColumns() {
         for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
@@ -211,10 +221,18 @@ final class SinkOffsets {
         return columns.subList(0, 3);
     }
 
-    /** Returns a topic's table as the settings spell it. Transforms that rename topics are unknown here. */
+    /** Returns this table as the place for notes; null if it lacks a column for their text. */
+    TableNotes.@Nullable Store notesStore() {
+        return columns.size() > REQUIRED.size()
+                ? new TableNotes.Store(
+                        table,
+                        Stream.concat(columns.stream().limit(4), Stream.of(columns.get(REQUIRED.size())))
+                                .toList())
+                : null;
+    }
+
     private String target(String topic) {
-        TableNames names = config.rowRules().tables();
-        return names.mapping().getOrDefault(topic, names.format()).replace("${topic}", topic);
+        return config.rowRules().tables().spelling(topic);
     }
 
     /** Returns the values of the columns after the key. */
@@ -378,6 +396,15 @@ final class SinkOffsets {
                         .mapTo(Boolean.class)
                         .list())
                 .isEmpty();
+    }
+
+    /** Has all partitions of a topic written from their beginning. */
+    void rewind(String topic) {
+        Map<TopicPartition, @Nullable Long> beginnings = new HashMap<>();
+        read().keySet().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .forEach(partition -> beginnings.put(partition, null));
+        alter(beginnings);
     }
 
     /** Sets offsets on request; null removes the partition's. */

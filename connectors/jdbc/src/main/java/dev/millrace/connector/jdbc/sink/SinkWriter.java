@@ -180,6 +180,7 @@ final class SinkWriter implements WaitingWriter {
                 items.add(item(record));
             } catch (RowException e) {
                 checkTables();
+                growFor(record);
                 if (badRecords.failTheTask()) {
                     writeHalving(items);
                 }
@@ -209,6 +210,12 @@ final class SinkWriter implements WaitingWriter {
             if (tables.haveChanged()) {
                 throw new TablesChangedException();
             }
+        }
+    }
+
+    private void growFor(SinkRecord record) {
+        if (rows.grow(record)) {
+            throw new TablesChangedException();
         }
     }
 
@@ -292,6 +299,7 @@ final class SinkWriter implements WaitingWriter {
         if (dialect.isNullViolation(refusal.failure()) && record.value() instanceof Struct && tables.allowNulls(row)) {
             throw new TablesChangedException();
         }
+        growFor(record);
         badRecords.setAside(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
     }
 

@@ -3,11 +3,17 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.sink.row.Mismatches;
+import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
 public final class TargetCheck {
@@ -34,6 +40,26 @@ public final class TargetCheck {
                                 }
                             }));
         }
+    }
+
+    /** Returns a line for each {@linkplain Mismatches mismatch} of the described tables. */
+    public static List<String> mismatches(Map<String, String> settings, List<SinkRecord> described) {
+        JdbcSinkConfig config = new JdbcSinkConfig(settings);
+        List<String> lines = new ArrayList<>();
+        if (config.validatesConnection()) {
+            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection()).run(true, database -> {
+                SinkOffsets offsets = new SinkOffsets(database, config);
+                DescribedTables own = Sink.describedTables(
+                        config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
+                Mismatches mismatches = new Mismatches(
+                        database,
+                        config.dialect(),
+                        config.rowRules(),
+                        new Tables(database, config.dialect(), config.tableRules(), own));
+                described.forEach(table -> lines.addAll(mismatches.of(table)));
+            });
+        }
+        return lines;
     }
 
     private static void requireSchema(Connection connection) throws SQLException {

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +51,14 @@ final class TableDefinitions {
         if (!isFirst || selected.isEmpty() || config.mode != SourceConfig.Mode.AUTO || !config.owns(selected.get(0))) {
             return;
         }
+        Set<QualifiedName> namesakes = config.topics.keepsNames() ? TopicNames.namesakes(selected) : Set.of();
+        if (!namesakes.isEmpty()) {
+            LOG.warn(
+                    "Tables {} have namesakes in other schemas, so their topics, and their targets that have no schemas, are named with"
+                            + " the schema.",
+                    new TreeSet<>(
+                            namesakes.stream().map(QualifiedName::toString).toList()));
+        }
         found.forEach((table, type) -> {
             if (type.matches("(MATERIALIZED )?VIEW|FOREIGN TABLE")
                     && !selected.contains(table)
@@ -66,10 +72,11 @@ final class TableDefinitions {
                     .filter(parts -> parts.size() > 1)
                     .map(parts -> parts.get(0))
                     .collect(Collectors.toCollection(TreeSet::new));
-            orElse(false, "the routines", handle -> {
-                engine.addOthers(handle, schemas, omissions);
-                return true;
-            });
+            try {
+                database.run(handle -> engine.addOthers(handle, schemas, omissions));
+            } catch (JdbiException e) {
+                LOG.info("routines not listed: error={}", database.explain(e));
+            }
         }
     }
 
@@ -82,33 +89,20 @@ final class TableDefinitions {
         if (table == null || !isOn()) {
             return UnaryOperator.identity();
         }
-        return orElse(UnaryOperator.identity(), "the definition of " + name(table.name()), handle -> {
-            if (Catalog.find(
-                            handle.getConnection(),
-                            engine.dialect(),
-                            table.name(),
-                            Set.of("TABLE", "PARTITIONED TABLE"))
-                    == null) {
-                return defined(table.name(), topic, handle, new Engine.Found("", List.of(), List.of()))::addTo;
-            }
-            return defined(table.name(), topic, handle, engine.read(handle, table.name(), omissions))::addTo;
-        });
-    }
-
-    /** The rows can be copied without it, as from a server that only speaks the engine's protocol. */
-    private <T> T orElse(T otherwise, String what, HandleCallback<T, SQLException> read) {
         try {
-            return database.describe(handle -> handle.inTransaction(read));
+            return database.describe(handle -> handle.inTransaction(open -> read(open, table.name(), topic)))::addTo;
         } catch (JdbiException e) {
             if (database.isTransient(e)) {
                 throw e;
             }
-            omissions.add("unreadable:", what + " (" + database.explain(e) + ")");
-            return otherwise;
+            // The rows can be copied without it, as from a server that only speaks the engine's protocol.
+            omissions.add("unreadable definition of", name(table.name()) + " (" + database.explain(e) + ")");
+            return UnaryOperator.identity();
         }
     }
 
-    private DefinedTable defined(TableName table, String topic, Handle handle, Engine.Found found) {
+    private DefinedTable read(Handle handle, TableName table, String topic) throws SQLException {
+        Engine.Found found = engine.readAny(handle, table, omissions);
         Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
         found.columns().forEach(column -> columns.put(column.name(), kept(table, column)));
         List<Constraint> constraints = found.constraints().stream()

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.header.Header;
@@ -54,12 +55,17 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
     Map<QualifiedName, Topic> of(List<QualifiedName> tables, TableFilter filter) {
         Map<String, Long> uses = tables.stream()
                 .collect(Collectors.groupingBy(table -> folded(spelling(table, filter)), Collectors.counting()));
+        Set<QualifiedName> namesakes = keepsNames ? namesakes(tables) : Set.of();
         Map<QualifiedName, Topic> topics = new HashMap<>();
         Map<String, QualifiedName> owners = new HashMap<>();
         for (QualifiedName table : tables) {
             String name = table.name().table();
             String spelling = spelling(table, filter);
-            if (keepsNames && uses.getOrDefault(folded(spelling), 0L) > 1 && !name.equals(TableHeader.plain(name))) {
+            if (namesakes.contains(table)) {
+                spelling = ILLEGAL.matcher(table.name().parts().get(0)).replaceAll("_") + "." + spelling;
+            } else if (keepsNames
+                    && uses.getOrDefault(folded(spelling), 0L) > 1
+                    && !name.equals(TableHeader.plain(name))) {
                 spelling += "-" + Integer.toHexString(name.hashCode());
             }
             QualifiedName other = owners.put(spelling, table);
@@ -69,12 +75,29 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
                         "tables " + other + " and " + table + " would share the topic " + prefix + spelling
                                 + "; set it to ${schema}.${table}, or leave one table out");
             }
-            topics.put(table, new Topic(prefix + spelling, keepsNames ? TableHeader.header(name, spelling) : null));
+            topics.put(
+                    table,
+                    new Topic(
+                            prefix + spelling,
+                            keepsNames && !namesakes.contains(table) ? TableHeader.header(name, spelling) : null));
         }
         if (keepsNames) {
-            requireDistinctInAnyCase(tables);
+            requireDistinctInAnyCase(
+                    tables.stream().filter(table -> !namesakes.contains(table)).toList());
         }
         return topics;
+    }
+
+    /** Returns the tables that have the name of one in another schema. That in the schema public keeps its plain topic. */
+    static Set<QualifiedName> namesakes(List<QualifiedName> tables) {
+        return tables.stream()
+                .collect(Collectors.groupingBy(table -> table.name().table()))
+                .values()
+                .stream()
+                .filter(alike -> alike.size() > 1)
+                .flatMap(List::stream)
+                .filter(table -> !table.name().parts().get(0).equalsIgnoreCase("public"))
+                .collect(Collectors.toSet());
     }
 
     private static String folded(String spelling) {

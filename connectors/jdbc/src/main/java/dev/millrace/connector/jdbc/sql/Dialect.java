@@ -299,7 +299,12 @@ public interface Dialect {
                     .append(list(keys.stream().map(Column::name).toList()))
                     .append(')');
         }
-        return sql.append(')').toString();
+        return sql.append(')').append(tableOptions()).toString();
+    }
+
+    /** Returns the end of each CREATE TABLE statement. */
+    default String tableOptions() {
+        return "";
     }
 
     /** Returns an ALTER TABLE statement. */

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.ValueException;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -169,11 +168,10 @@ public final class MySqlDialect implements Dialect {
         return '`' + name.replace("`", "``") + '`';
     }
 
+    /** Other engines have no transactions. */
     @Override
-    public String createTable(TableName table, List<Column> columns, List<Column> keys, ZoneId zone)
-            throws ValueException {
-        // Other engines have no transactions.
-        return Dialect.super.createTable(table, columns, keys, zone) + " ENGINE=InnoDB";
+    public String tableOptions() {
+        return " ENGINE=InnoDB";
     }
 
     @Override
@@ -196,18 +194,21 @@ public final class MySqlDialect implements Dialect {
     }
 
     /**
-     * Most collations take keys for equal that differ in case, accents or blanks at the end. SQL has no expression that
-     * raises an error, so a subquery with two rows keeps one such row from replacing another.
+     * Most collations take keys for equal that differ in case, accents or blanks at the end, and any unique key finds the
+     * row to update. SQL has no expression that raises an error, so a subquery with two rows keeps one such row from replacing another.
      */
     @Override
     public String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
         List<String> changes = new ArrayList<>();
         for (TableColumn key : keys) {
-            if (key.type().kind() == ColumnType.Kind.TEXT || key.type().kind() == ColumnType.Kind.PADDED_TEXT) {
-                String name = quote(key.name());
-                String sent = "VALUES(" + name + ")";
-                changes.add(name + " = IF(" + name + " = " + sent + " AND HEX(" + name + ") <> HEX(" + sent
-                        + "), (SELECT 'a' UNION ALL SELECT 'b'), " + name + ")");
+            String name = quote(key.name());
+            String sent = "VALUES(" + name + ")";
+            boolean isText =
+                    key.type().kind() == ColumnType.Kind.TEXT || key.type().kind() == ColumnType.Kind.PADDED_TEXT;
+            String differs = isText ? "HEX(" + name + ") <> HEX(" + sent + ")" : name + " <> " + sent;
+            if (isText || key.primaryKey()) {
+                changes.add(name + " = IF(" + (key.primaryKey() ? "" : name + " = " + sent + " AND ") + differs
+                        + ", (SELECT 'a' UNION ALL SELECT 'b'), " + name + ")");
             }
         }
         for (TableColumn column : others.isEmpty() && changes.isEmpty() ? keys.subList(0, 1) : others) {
@@ -265,8 +266,9 @@ public final class MySqlDialect implements Dialect {
         return switch (failure.getErrorCode()) {
             case ACCESS_DENIED -> "wrong user name or password for " + shown(url);
             case SEVERAL_ROWS ->
-                "the key differs from that of another row only in case, accents or blanks at the end, and would replace"
-                        + " that row; give its column the collation utf8mb4_nopad_bin (MySQL: utf8mb4_0900_bin)";
+                "the row would replace another row, which has the same value in a unique column, or a key that differs only in case,"
+                        + " accents or blanks at the end; delete that row, or give the key the collation utf8mb4_nopad_bin (MySQL:"
+                        + " utf8mb4_0900_bin)";
             case NO_DATABASE -> "there is no database at " + shown(url) + "; create it first";
             default ->
                 Printable.line(String.valueOf(failure.getMessage())

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sql;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.JsonReader;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
 import java.math.BigDecimal;
@@ -12,9 +13,12 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The types of MySQL and MariaDB. Times are sent as text: the drivers would move them to a zone of their settings. */
 final class MySqlTypes implements SqlTypes {
@@ -26,6 +30,8 @@ final class MySqlTypes implements SqlTypes {
     private static final int NUMBER_BYTES_MAX = 32;
     private static final int CHARACTER_BYTES_MAX = 4;
     private static final int YEAR_MAX = 9999;
+    private static final int FLOAT64_DIGITS = 15;
+    private static final Pattern LONG_NUMBER = Pattern.compile("[\\d.]{17}");
     private static final Pattern DATE_DIGITS = Pattern.compile("\\d{8}");
 
     /** TIMESTAMP is a moment, DATETIME a local time. */
@@ -79,13 +85,20 @@ final class MySqlTypes implements SqlTypes {
             case DECIMAL ->
                 column.hasAnyScale() || column.scale() > MARIADB_SCALE_MAX
                         ? "DECIMAL(" + PRECISION_MAX + ", " + SCALE_MAX + ")"
-                        : "DECIMAL(" + Math.min(PRECISION_MAX, column.precision()) + ", " + column.scale() + ")";
+                        : "DECIMAL(" + Math.min(PRECISION_MAX, column.precision()) + ", " + scale(column) + ")";
             case DATE -> "DATE";
             case TIME -> "TIME(6)";
             // The type TIMESTAMP ends in 2038.
             case TIMESTAMP, LOCAL_TIMESTAMP -> "DATETIME(6)";
             case JSON, ARRAY, MAP, STRUCT -> "JSON";
         };
+    }
+
+    /** Each server reads one comment. */
+    private static String scale(Column column) {
+        return column.scale() <= SCALE_MAX
+                ? String.valueOf(column.scale())
+                : "/*M!100202 " + column.scale() + " */ /*!50700 " + SCALE_MAX + " */";
     }
 
     /** Returns the share of a key's length for each of its texts and bytes. */
@@ -115,6 +128,29 @@ final class MySqlTypes implements SqlTypes {
     @Override
     public boolean holdsDocuments(ColumnType column) {
         return column.kind() == Kind.JSON || column.name().equals("LONGTEXT");
+    }
+
+    /** MySQL keeps whole numbers of 64 bits. It reads others into doubles, and not always into the nearest. MariaDB has no such column. */
+    @Override
+    public boolean roundsNumbersIn(String document) {
+        try {
+            return LONG_NUMBER.matcher(document).find() && hasLongNumber(JsonReader.read(document));
+        } catch (ValueException e) {
+            return false; // The database judges the document.
+        }
+    }
+
+    private static boolean hasLongNumber(@Nullable Object json) {
+        if (json instanceof BigDecimal number) {
+            boolean isUnsignedLong = number.scale() == 0
+                    && number.signum() > 0
+                    && number.unscaledValue().bitLength() <= Long.SIZE;
+            return !isUnsignedLong
+                    && (number.scale() == 0 || number.stripTrailingZeros().precision() > FLOAT64_DIGITS);
+        }
+        Collection<?> parts =
+                json instanceof Map<?, ?> map ? map.values() : json instanceof List<?> list ? list : List.of();
+        return parts.stream().anyMatch(MySqlTypes::hasLongNumber);
     }
 
     /** The session is in UTC. */

@@ -28,6 +28,11 @@ public interface SqlTypes {
         return column.kind() == ColumnType.Kind.JSON;
     }
 
+    /** Returns whether a JSON column would change a number of this document. */
+    default boolean roundsNumbersIn(String document) {
+        return false;
+    }
+
     default boolean keepsNegativeZero() {
         return false;
     }

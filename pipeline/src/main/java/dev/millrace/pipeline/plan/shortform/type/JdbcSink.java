@@ -14,6 +14,7 @@ final class JdbcSink implements SinkType {
     static final String CONNECTOR_CLASS = "dev.millrace.connector.jdbc.JdbcSinkConnector";
 
     private static final String TABLE = "table.name.format";
+    private static final String DESCRIPTION = "table.description";
     private static final String TOPIC = "${topic}";
 
     @Override
@@ -43,6 +44,7 @@ final class JdbcSink implements SinkType {
         draft.set("auto.create", "true");
         draft.set("auto.evolve", "true");
         draft.set("auto.evolve.required", "true");
+        draft.set(DESCRIPTION, "true");
         draft.set("replace.null.with.default", "false");
         draft.set("string.output.value.column.name", "record_value");
         String keys =
@@ -77,9 +79,17 @@ final class JdbcSink implements SinkType {
 
     @Override
     public void hideTargets(Map<String, String> sink, Input input, Draft source) {
-        if (!(Types.ofSource(source.config()) instanceof JdbcSource)
-                || !DatabaseUrl.isSameDatabase(sink, source.config())
-                || JdbcSource.isQuery(source.config())) {
+        if (!(Types.ofSource(source.config()) instanceof JdbcSource type) || JdbcSource.isQuery(source.config())) {
+            return;
+        }
+        // A transform may make keys of the fields, whose bytes would then change with a column's definition.
+        if (Boolean.parseBoolean(sink.get(DESCRIPTION))
+                && !source.isGiven("transforms")
+                && type.topics(source.config()).stream()
+                        .anyMatch(written -> input.topics().stream().anyMatch(written::overlaps))) {
+            source.set(DESCRIPTION, "true");
+        }
+        if (!DatabaseUrl.isSameDatabase(sink, source.config())) {
             return;
         }
         String format = sink.getOrDefault(TABLE, TOPIC);

@@ -36,6 +36,8 @@ final class ColumnValues {
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
     private static final int LONG_DIGITS = 18;
     private static final Pattern BITS = Pattern.compile("[01]+");
+    private static final Pattern CODE = Pattern.compile("\\s*(\\+|-?0)\\d");
+    private static final Pattern EXPONENT = Pattern.compile("\\d+[eE]\\d+");
     private static final Pattern POSITION = Pattern.compile("\\s*\\+?\\d+\\s*");
 
     /** Unlike a JSON list, the text of a PostgreSQL array that does not begin at 1 starts with its bounds. */
@@ -61,7 +63,11 @@ final class ColumnValues {
     @Nullable
     Object fit(ColumnType column, @Nullable Schema schema, @Nullable Object value) throws ValueException {
         loss = null;
-        return value == null ? null : driverValue(column, schema, value);
+        Object fitted = value == null ? null : driverValue(column, schema, value);
+        if (column.kind() == Kind.JSON && fitted instanceof String document && types.roundsNumbersIn(document)) {
+            loss = Loss.JSON_NUMBER;
+        }
+        return fitted;
     }
 
     /** Returns how the last {@link #fit} has changed its value; null if that is exact. */
@@ -147,10 +153,10 @@ final class ColumnValues {
     /** A boolean field in a text column gets the database's own text. */
     private Object converted(ColumnType column, @Nullable Schema schema, Object value) throws ValueException {
         return switch (column.kind()) {
-            case WHOLE_NUMBER -> whole(value);
-            case DECIMAL -> decimal(column, value, schema != null);
-            case FLOAT32 -> signed(Numbers.toFloat32(value));
-            case FLOAT64 -> signed(Numbers.toFloat64(value));
+            case WHOLE_NUMBER -> whole(number(column, value));
+            case DECIMAL -> decimal(column, number(column, value), schema != null);
+            case FLOAT32 -> signed(Numbers.toFloat32(number(column, value)));
+            case FLOAT64 -> signed(Numbers.toFloat64(number(column, value)));
             case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
             case TEXT, PADDED_TEXT -> value instanceof Boolean && schema != null ? value : text(column, value);
             case BYTES, PADDED_BYTES -> bytes(column, value);
@@ -167,6 +173,20 @@ final class ColumnValues {
         };
     }
 
+    /** Refuses the text of a code, such as 01067, +4930 or 12e3. */
+    private Object number(ColumnType column, Object value) throws ValueException {
+        if (value instanceof String text && Numbers.notFinite(text) == null) {
+            if (CODE.matcher(text).lookingAt()
+                    || (column.kind() == Kind.WHOLE_NUMBER
+                            && EXPONENT.matcher(text).matches())) {
+                throw new ValueException(
+                        "is text that would read differently as a number; use a text column, or convert it before");
+            }
+            loss = Loss.TEXT_AS_NUMBER;
+        }
+        return value;
+    }
+
     private static Object whole(Object value) throws ValueException {
         if (value instanceof Long || value instanceof Integer || value instanceof Short || value instanceof Byte) {
             return value;
@@ -180,7 +200,7 @@ final class ColumnValues {
     /** Rounds the values of float fields only: a binary fraction is seldom the intended number. */
     private BigDecimal decimal(ColumnType column, Object value, boolean typed) throws ValueException {
         BigDecimal number = Numbers.toDecimal(value);
-        if (column.scale() == ColumnType.ANY_SCALE) {
+        if (column.scale() == ColumnType.ANY_SCALE || mixesTypes) {
             if (column.size() > 0 && number.stripTrailingZeros().precision() > column.size()) {
                 throw new ValueException("has more than the " + column.size() + " digits that the column holds");
             }

@@ -7,6 +7,9 @@ enum Loss {
             true,
             "is in the hour that db.timezone repeats, where its local time equals that of an hour before;"
                     + " use a column with time zone, or db.timezone=UTC"),
+    JSON_NUMBER(false, "is a document with a number of more than 15 digits, which MySQL rounds; use a LONGTEXT column"),
+    /** Gets no warning: in a column of numbers that the user has made, this is the text's meaning. */
+    TEXT_AS_NUMBER(false, ""),
     /** The two zeros are one key in every database. */
     NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
 
@@ -25,5 +28,10 @@ enum Loss {
     /** Returns cause and remedy, which go on from the column's name. */
     String description() {
         return description;
+    }
+
+    /** Returns whether a wider column would keep the value. */
+    boolean isOfNarrowColumn() {
+        return this == ROUNDING || this == JSON_NUMBER || this == TEXT_AS_NUMBER;
     }
 }

@@ -2,13 +2,20 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
+import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.table.ColumnDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,7 +79,7 @@ public final class RowMaker {
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
         this.rules = rules;
         this.tables = tables;
-        this.shapes = new Shapes(rules, tables::find);
+        this.shapes = new Shapes(rules, tables);
         this.columnValues = new ColumnValues(types, rules);
     }
 
@@ -153,16 +160,78 @@ public final class RowMaker {
             }
             Object value = columnValues.fit(target.columns().get(index).type(), input.schema(), given);
             Loss loss = columnValues.loss();
+            if (loss != null
+                    && loss.isOfNarrowColumn()
+                    && tables.mayGrow(target.table(), target.columns().get(index))) {
+                throw new ValueException("needs a wider column");
+            }
             if (loss != null && isKey && loss.mergesKeys()) {
                 throw new ValueException("is part of the primary key and " + loss.description());
             }
-            if (loss != null && warnings.add(place(target, index) + loss)) {
+            if (loss != null && loss != Loss.TEXT_AS_NUMBER && warnings.add(place(target, index) + loss)) {
                 LOG.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
             }
             return value;
         } catch (ValueException e) {
             throw new RowException(place(target, index) + " " + e.reason());
         }
+    }
+
+    /** Widens a column that is too narrow for a refused record. Returns whether the record is to be made again. */
+    public boolean grow(SinkRecord record) {
+        DescribedTables described = tables.growing();
+        if (described == null || record.value() == null) {
+            return false;
+        }
+        try {
+            Mapping mapping = mapping(record);
+            DefinedTable defined = DescribedTables.definedIn(record);
+            Map<String, ColumnDefinition> own =
+                    defined != null && described.isOwn(defined) ? defined.columns() : Map.of();
+            for (int i = 0; i < mapping.inputs().size(); i++) {
+                if (tables.mayGrow(
+                                mapping.target().table(),
+                                mapping.target().columns().get(i))
+                        && grow(described.growth(), record, mapping, i, own)) {
+                    return true;
+                }
+            }
+        } catch (RowException | ValueException e) {
+            LOG.debug("no wider column helps this record: error={}", e.getMessage());
+        }
+        return false;
+    }
+
+    private boolean grow(
+            ColumnGrowth growth, SinkRecord record, Mapping mapping, int index, Map<String, ColumnDefinition> own)
+            throws ValueException {
+        Input input = mapping.inputs().get(index);
+        TableColumn column = mapping.target().columns().get(index);
+        Object given = input.source().value(record);
+        if (given == null) {
+            return false;
+        }
+        boolean isLoss = false;
+        boolean isRefused = false;
+        try {
+            columnValues.fit(column.type(), input.schema(), given);
+            Loss loss = columnValues.loss();
+            isLoss = loss != null && loss.isOfNarrowColumn();
+        } catch (ValueException e) {
+            isRefused = true;
+        }
+        Object value =
+                ValueText.isNested(given) ? given : Objects.requireNonNull(ConnectValues.toJava(input.schema(), given));
+        ColumnGrowth.Need need = new ColumnGrowth.Need(
+                column,
+                input.column(),
+                value,
+                isRefused,
+                isLoss,
+                own.get(input.column().name()));
+        List<Column> keys =
+                mapping.inputs().stream().map(Input::column).filter(Column::key).toList();
+        return growth.grow(mapping.target().table(), need, keys);
     }
 
     private static String place(Target target, int index) {

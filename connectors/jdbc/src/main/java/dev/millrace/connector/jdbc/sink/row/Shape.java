@@ -3,7 +3,12 @@ package dev.millrace.connector.jdbc.sink.row;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +16,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The columns that records with the same topic and fields write.
  *
+ * @param record the first one
  * @param inputs keys first
  * @param keyInValue the value's field for the key's column, if the settings don't name that column; it must equal the key
  * @param order the order of the columns in a new table; those that it lacks come first
  */
 record Shape(
-        String topic,
+        SinkRecord record,
         TableName table,
         List<Input> inputs,
         @Nullable Input keyInValue,
@@ -34,4 +40,39 @@ record Shape(
      * @param schema of the values; null if they have none
      */
     record Input(Column column, @Nullable Schema schema, Source source) {}
+
+    /**
+     * Returns the shape with one input for each column. Fields whose names differ only in case may share one, if no record has both.
+     *
+     * @param columnOf returns the same text for the fields of one column
+     */
+    Shape merged(UnaryOperator<String> columnOf) throws RowException {
+        Map<String, Input> byColumn = new LinkedHashMap<>();
+        for (Input input : inputs) {
+            String column = columnOf.apply(input.column().name());
+            Input first = byColumn.get(column);
+            byColumn.put(column, first == null ? input : either(first, input));
+        }
+        return new Shape(record, table, List.copyOf(byColumn.values()), keyInValue, order);
+    }
+
+    private Input either(Input first, Input second) throws RowException {
+        String both = "'" + first.column().name() + "' and '" + second.column().name() + "'";
+        Schema one = first.schema();
+        Schema other = second.schema();
+        if (one != null
+                && other != null
+                && (ConnectTypes.logicalType(one) != ConnectTypes.logicalType(other) || one.type() != other.type())) {
+            throw new RowException("the fields " + both + " have different types, and table " + table
+                    + " takes them for one column; rename one");
+        }
+        return new Input(first.column(), one, each -> {
+            Object value = first.source().value(each);
+            Object next = second.source().value(each);
+            if (value != null && next != null && !Objects.deepEquals(value, next)) {
+                throw new ValueException("would get two values, from the fields " + both + "; rename one");
+            }
+            return value == null ? next : value;
+        });
+    }
 }

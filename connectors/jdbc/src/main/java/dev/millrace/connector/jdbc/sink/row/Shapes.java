@@ -48,12 +48,12 @@ final class Shapes {
 
     private final RowRules rules;
     private final RowRules.Fields fields;
-    private final Function<TableName, Catalog.@Nullable Table> existing;
+    private final Tables tables;
 
-    Shapes(RowRules rules, Function<TableName, Catalog.@Nullable Table> existing) {
+    Shapes(RowRules rules, Tables tables) {
         this.rules = rules;
         this.fields = rules.fields();
-        this.existing = existing;
+        this.tables = tables;
     }
 
     Shape of(SinkRecord record) throws RowException {
@@ -63,7 +63,7 @@ final class Shapes {
         if (record.value() == null && record.key() == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
             throw new RowException("the record has neither a key nor a value");
         }
-        TableName table = rules.tables().of(record);
+        TableName table = tables.of(record);
         Map<String, Input> value = record.value() == null ? Map.of() : value(record, table);
         List<Input> inputs = new ArrayList<>(keys(record, table, value));
         List<String> keys = inputs.stream().map(key -> key.column().name()).toList();
@@ -77,8 +77,8 @@ final class Shapes {
         }
         List<String> order =
                 rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? List.copyOf(value.keySet()) : List.of();
-        return new Shape(
-                record.topic(), table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null, order);
+        return tables.merged(new Shape(
+                record, table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null, order));
     }
 
     /** Returns whether the key is a single value whose column the settings don't name. */
@@ -105,7 +105,7 @@ final class Shapes {
             case RECORD_KEY -> recordKey(record, table, value);
             case AUTO -> record.key() == null ? chosen(value, names, "value") : recordKey(record, table, value);
             case RECORD_VALUE ->
-                chosen(value, names.isEmpty() ? keyFields(existing.apply(table), value.keySet()) : names, "value");
+                chosen(value, names.isEmpty() ? keyFields(tables.find(table), value.keySet()) : names, "value");
         };
     }
 
@@ -151,7 +151,7 @@ final class Shapes {
     /** Returns the column that the key's source has named; if the table has none such, that of its primary key. */
     private String keyColumn(SinkRecord record, TableName wanted, Map<String, Input> value) throws RowException {
         String name = KeyColumn.of(record);
-        Catalog.Table table = existing.apply(wanted);
+        Catalog.Table table = tables.find(wanted);
         if (table != null
                 && table.primaryKey().size() == 1
                 && (name == null || Catalog.match(name, table.columns().keySet()) == null)) {
@@ -230,7 +230,7 @@ final class Shapes {
         if (!inputs.isEmpty()) {
             return inputs;
         }
-        Catalog.Table table = existing.apply(wanted);
+        Catalog.Table table = tables.find(wanted);
         if (table == null) {
             throw new RowException("the value has no schema and there is no table " + wanted
                     + " to take one from; create the table, or name the types with schemaless.fields");
@@ -266,7 +266,7 @@ final class Shapes {
                 return declared(name, column.type(), source);
             }
         }
-        Catalog.Table table = existing.apply(wanted);
+        Catalog.Table table = tables.find(wanted);
         if (table != null && Catalog.match(name, table.columns().keySet()) != null) {
             return ofTable(name, source);
         }

@@ -29,6 +29,11 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
         return given == null || mapping.containsKey(record.topic()) ? of(record.topic()) : TableName.of(format, given);
     }
 
+    /** Returns a topic's table as the settings spell it. Transforms that rename topics are unknown here. */
+    public String spelling(String topic) {
+        return mapping.getOrDefault(topic, format).replace("${topic}", topic);
+    }
+
     public TableName of(String topic) {
         String mapped = mapping.get(topic);
         if (mapped != null) {

@@ -2,25 +2,30 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.table.NewTable;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.connect.data.ConnectSchema;
-import org.apache.kafka.connect.data.Schema;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +48,7 @@ public final class Tables {
      * @param zone in which default values that are moments are stored
      */
     public record Rules(
+            TableNames names,
             Set<String> types,
             boolean creates,
             boolean evolves,
@@ -53,12 +59,52 @@ public final class Tables {
     private final Database database;
     private final Dialect dialect;
     private final Rules rules;
+    private final @Nullable DescribedTables described;
     private final Map<TableName, Catalog.Table> existing = new HashMap<>();
 
-    public Tables(Database database, Dialect dialect, Rules rules) {
+    /** @param described null unless the sink works from descriptions */
+    public Tables(Database database, Dialect dialect, Rules rules, @Nullable DescribedTables described) {
         this.database = database;
         this.dialect = dialect;
         this.rules = rules;
+        this.described = described;
+    }
+
+    /** Returns the table of a record. */
+    public TableName of(SinkRecord record) throws RowException {
+        try {
+            return described == null
+                    ? rules.names().of(record)
+                    : described.place(rules.names().of(record), record);
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
+    }
+
+    /** Returns the growth of columns; null if they stay as they are. */
+    @Nullable
+    DescribedTables growing() {
+        return rules.evolves() ? described : null;
+    }
+
+    boolean mayGrow(TableName table, TableColumn column) {
+        return rules.evolves() && described != null && described.growth().mayGrow(table, column);
+    }
+
+    /** Returns whether a table's columns may lose their NOT NULL. */
+    boolean relaxes(TableName table) {
+        return rules.evolves() && (described == null || !described.isPrepared(table));
+    }
+
+    /** Returns a shape whose fields each have a column of their own. */
+    Shape merged(Shape shape) throws RowException {
+        Catalog.Table table = find(shape.table());
+        boolean ignoresCase = rules.foldsNames() || Engine.of(dialect).columnsIgnoreCase();
+        return shape.merged(name -> {
+            String column =
+                    table == null ? null : Catalog.match(name, table.columns().keySet());
+            return column != null ? column : ignoresCase || table != null ? name.toLowerCase(Locale.ROOT) : name;
+        });
     }
 
     /**
@@ -71,6 +117,9 @@ public final class Tables {
         try {
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? create(shape) : found;
+            if (described != null) {
+                described.onFound(rules.names().of(shape.record()), shape.record(), table);
+            }
             List<Column> missing = new ArrayList<>();
             List<TableColumn> columns = new ArrayList<>();
             for (Shape.Input input : shape.inputs()) {
@@ -121,7 +170,7 @@ public final class Tables {
      * was one.
      */
     public boolean allowNulls(Row row) {
-        if (!rules.evolves()) {
+        if (!relaxes(row.target().table())) {
             return false;
         }
         boolean inserts = row.action() != Row.Action.UPDATE;
@@ -161,19 +210,22 @@ public final class Tables {
         return true;
     }
 
-    /** Returns whether a table is missing or has no rows. */
-    public boolean isEmpty(TableName wanted) {
-        return read(wanted)
-                .map(table -> database.call(
-                        handle -> handle.createQuery("SELECT 1 FROM " + dialect.quote(table.name()) + " LIMIT 1")
-                                .mapTo(Integer.class)
-                                .findFirst()
-                                .isEmpty()))
-                .orElse(true);
+    /** Returns whether the table of a record is missing or has no rows. */
+    public boolean isEmpty(SinkRecord record) {
+        try {
+            return read(of(record))
+                    .map(table -> !database.call(handle -> Catalog.hasRows(handle, dialect, table.name())))
+                    .orElse(true);
+        } catch (RowException e) {
+            throw new ConnectException("topic " + record.topic() + ": " + e.reason(), e);
+        }
     }
 
     void forget() {
         existing.clear();
+        if (described != null) {
+            described.forget();
+        }
     }
 
     /** Reads the known tables again. Returns whether one has changed, so that nothing known about them is valid. */
@@ -183,9 +235,12 @@ public final class Tables {
     }
 
     private Catalog.Table create(Shape shape) throws RowException, ValueException {
-        if (!rules.creates()) {
-            throw new ConnectException("there is no table " + shape.table() + " for topic " + shape.topic()
-                    + "; create it, or set auto.create=true");
+        List<String> obstacles = obstaclesToCreation(shape);
+        if (!obstacles.isEmpty() && !rules.creates()) {
+            throw new ConnectException(obstacles.get(0));
+        }
+        if (!obstacles.isEmpty()) {
+            throw new RowException(obstacles.get(0));
         }
         TableName name =
                 new TableName(shape.table().parts().stream().map(this::created).toList());
@@ -193,12 +248,6 @@ public final class Tables {
                 .map(Shape.Input::column)
                 .map(column -> new Column(created(column.name()), column.type(), column.key()))
                 .toList();
-        for (String part : name.parts()) {
-            checkLength("table", part, "table.name.format or topics.to.tables.mapping");
-        }
-        for (Column column : columns) {
-            checkLength("column", column.name(), "the ReplaceField transform");
-        }
         List<Column> keys = columns.stream().filter(Column::key).toList();
         List<String> order = shape.order().stream().map(this::created).toList();
         List<Column> ordered = columns.stream()
@@ -209,7 +258,13 @@ public final class Tables {
                 "creates table={} columns={}",
                 name,
                 Printable.line(ordered.stream().map(Column::name).toList().toString()));
-        define(sql, () -> find(shape.table()) != null);
+        Runnable plain = () -> define(sql, () -> find(shape.table()) != null);
+        if (described == null) {
+            plain.run();
+        } else {
+            described.create(
+                    rules.names().of(shape.record()), shape.record(), new NewTable(name, ordered, keys), plain);
+        }
         Catalog.Table table = find(shape.table());
         if (table == null) {
             throw new ConnectException("table " + name + " was created and can't be found; see table.name.format");
@@ -219,19 +274,33 @@ public final class Tables {
 
     private void evolve(Catalog.Table table, List<Column> missing, Shape shape) throws RowException, ValueException {
         for (Column column : missing) {
-            check(table, column, shape);
+            String obstacle = obstacleToAddition(table, column, shape);
+            if (obstacle != null && column.key()) {
+                throw new ConnectException(obstacle);
+            }
+            if (obstacle != null) {
+                throw new RowException(obstacle);
+            }
         }
         for (Column column : missing) {
             Column real = new Column(
                     created(column.name()),
-                    hasNoValueForOldRows(column) ? optional(column.type()) : column.type(),
+                    hasNoValueForOldRows(column)
+                            ? ConnectTypes.copy(
+                                    column.type(), true, column.type().parameters())
+                            : column.type(),
                     false);
-            checkLength("column", real.name(), "the ReplaceField transform");
             LOG.info("adds table={} column={}", table.name(), Printable.line(real.name()));
-            define(dialect.addColumn(table.name(), real, rules.zone()), () -> read(shape.table())
+            String sql = dialect.addColumn(table.name(), real, rules.zone());
+            Runnable plain = () -> define(sql, () -> read(shape.table())
                     .filter(changed ->
                             Catalog.match(real.name(), changed.columns().keySet()) != null)
                     .isPresent());
+            if (described == null) {
+                plain.run();
+            } else {
+                described.addColumn(rules.names().of(shape.record()), shape.record(), table.name(), real, plain);
+            }
         }
         existing.remove(shape.table());
     }
@@ -247,47 +316,50 @@ public final class Tables {
         }
     }
 
-    private void checkLength(String kind, String name, String remedy) throws RowException {
-        String tooLong = dialect.tooLong(name);
-        if (tooLong != null) {
-            throw new RowException(
-                    "the name of " + kind + " '" + name + "' " + tooLong + "; shorten it with " + remedy);
+    /** Returns the reasons why a missing table can't be created. */
+    List<String> obstaclesToCreation(Shape shape) {
+        if (!rules.creates()) {
+            return List.of("there is no table " + shape.table() + " for topic "
+                    + shape.record().topic() + "; create it, or set auto.create=true");
         }
+        return Stream.concat(
+                        shape.table().parts().stream()
+                                .map(part -> tooLong("table", part, "table.name.format or topics.to.tables.mapping")),
+                        shape.inputs().stream().map(input -> tooLong(input.column())))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    private void check(Catalog.Table table, Column column, Shape shape) throws RowException {
+    private Optional<String> tooLong(Column column) {
+        return tooLong("column", column.name(), "the ReplaceField transform");
+    }
+
+    private Optional<String> tooLong(String kind, String name, String remedy) {
+        return Optional.ofNullable(dialect.tooLong(name))
+                .map(reason -> "the name of " + kind + " '" + name + "' " + reason + "; shorten it with " + remedy);
+    }
+
+    /** Returns the reason why a table can't get a column; null if it can. */
+    @Nullable
+    String obstacleToAddition(Catalog.Table table, Column column, Shape shape) {
         String lacks = Printable.line("table " + table.name() + " has no column for '" + column.name() + "'");
         if (column.key()) {
-            throw new ConnectException(
-                    lacks + ", which pk.mode and pk.fields make part of the primary key: add it to the"
-                            + " table by hand, let auto.create make another table (table.name.format), or change pk.mode");
+            return lacks + ", which pk.mode and pk.fields make part of the primary key: add it to the"
+                    + " table by hand, let auto.create make another table (table.name.format), or change pk.mode";
         }
         if (!rules.evolves()) {
-            throw new RowException(lacks + " of topic " + shape.topic()
-                    + "; add it, set auto.evolve=true, or leave the field out with fields.whitelist");
+            return lacks + " of topic " + shape.record().topic()
+                    + "; add it, set auto.evolve=true, or leave the field out with fields.whitelist";
         }
         if (hasNoValueForOldRows(column) && !rules.addsRequired()) {
-            throw new RowException(lacks + " and can't be given one: rows that are there would have no value; make the"
-                    + " field optional, give it a default, add the column by hand, or set auto.evolve.required=true");
+            return lacks + " and can't be given one: rows that are there would have no value; make the"
+                    + " field optional, give it a default, add the column by hand, or set auto.evolve.required=true";
         }
+        return tooLong(column).orElse(null);
     }
 
     private static boolean hasNoValueForOldRows(Column column) {
         return !column.nullable() && column.type().defaultValue() == null;
-    }
-
-    private static Schema optional(Schema type) {
-        return new ConnectSchema(
-                type.type(),
-                true,
-                null,
-                type.name(),
-                type.version(),
-                type.doc(),
-                type.parameters(),
-                type.type() == Schema.Type.STRUCT ? type.fields() : null,
-                type.type() == Schema.Type.MAP ? type.keySchema() : null,
-                type.type() == Schema.Type.MAP || type.type() == Schema.Type.ARRAY ? type.valueSchema() : null);
     }
 
     private String created(String name) {

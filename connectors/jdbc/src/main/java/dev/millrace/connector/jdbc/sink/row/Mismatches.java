@@ -1,0 +1,181 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.H2Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.ValueType;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/**
+ * Compares the description of a table with its target, and changes nothing. A problem would refuse the first row that has a value.
+ * A column that holds only some values of its field gets a warning.
+ */
+public final class Mismatches {
+
+    public static final String WARNING = "warning: ";
+
+    private static final Set<Kind> NUMBERS = EnumSet.of(Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
+
+    private final Database database;
+    private final Engine engine;
+    private final RowRules rules;
+    private final Tables tables;
+    private final Shapes shapes;
+    private final List<String> found = new ArrayList<>();
+
+    public Mismatches(Database database, Dialect dialect, RowRules rules, Tables tables) {
+        this.database = database;
+        this.engine = Engine.of(dialect);
+        this.rules = rules;
+        this.tables = tables;
+        this.shapes = new Shapes(rules, tables);
+    }
+
+    /** Takes a record with the schemas of a table's rows, and returns a line for each problem. */
+    public List<String> of(SinkRecord described) {
+        found.clear();
+        try {
+            Shape shape = shapes.of(withValues(described));
+            Catalog.Table table = tables.find(shape.table());
+            if (table == null) {
+                found.addAll(tables.obstaclesToCreation(shape));
+            } else {
+                compare(shape, table);
+            }
+        } catch (RowException | ConnectException e) {
+            found.add("topic " + described.topic() + ": " + e.getMessage());
+        }
+        return found.stream().map(Printable::line).toList();
+    }
+
+    /** Only the classes of key and value count. */
+    private static SinkRecord withValues(SinkRecord record) {
+        Schema key = record.keySchema();
+        Object keyValue = key == null ? null : key.type() == Schema.Type.STRUCT ? new Struct(key) : "";
+        return record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                key,
+                keyValue,
+                record.valueSchema(),
+                new Struct(record.valueSchema()),
+                null);
+    }
+
+    private void compare(Shape shape, Catalog.Table table) {
+        Set<String> written = new HashSet<>();
+        List<String> key = new ArrayList<>();
+        for (Shape.Input input : shape.inputs()) {
+            String name = Catalog.match(input.column().name(), table.columns().keySet());
+            TableColumn column = name == null ? null : table.columns().get(name);
+            if (column == null) {
+                Stream.ofNullable(tables.obstacleToAddition(table, input.column(), shape))
+                        .forEach(found::add);
+            } else {
+                written.add(column.name());
+                compare(table.name(), column, input.column());
+            }
+            if (input.column().key()) {
+                key.add(name);
+            }
+        }
+        for (TableColumn column : table.columns().values()) {
+            boolean needsValue =
+                    !column.nullable() && !column.hasDefault() && !column.computed() && !column.primaryKey();
+            if (needsValue
+                    && !written.contains(column.name())
+                    && rules.action() != Row.Action.UPDATE
+                    && !tables.relaxes(table.name())) {
+                found.add(place(table.name(), column) + " needs a value, and the rows of "
+                        + shape.record().topic()
+                        + " have no such field; give it a default, allow null, or add the field with select");
+            }
+        }
+        if (rules.action() == Row.Action.UPSERT
+                && !key.isEmpty()
+                && !key.contains(null)
+                && lacksUniqueKey(table.name(), key)) {
+            found.add("table " + table.name() + " has no primary key or unique constraint on just " + key
+                    + ", the key of the rows; add one, or choose its own key");
+        }
+    }
+
+    private void compare(TableName table, TableColumn column, Column field) {
+        if (column.computed()) {
+            return;
+        }
+        ColumnType type = column.type();
+        ValueType given = ConnectTypes.valueType(field.type());
+        String mismatch = place(table, column) + " is of type " + type.name() + ", and its field is "
+                + given.name().toLowerCase(Locale.ROOT);
+        if (cannotHold(type, given)) {
+            found.add(mismatch + "; change the column's type, or convert the field with select");
+        } else if (mayNotHold(type, field.type(), given) && !tables.mayGrow(table, column)) {
+            found.add(WARNING + mismatch
+                    + ", so it may refuse values; widen the column, or convert the field with select");
+        }
+    }
+
+    private boolean cannotHold(ColumnType column, ValueType given) {
+        return switch (given) {
+            case STRUCT, MAP -> !engine.dialect().types().holdsDocuments(column);
+            case ARRAY -> !engine.dialect().types().holdsDocuments(column) && column.element() == null;
+            case BYTES -> column.isTemporal() && engine.addsConstraints();
+            case DATE, TIMESTAMP, LOCAL_TIMESTAMP, TIME ->
+                column.kind() == Kind.BOOLEAN || column.kind() == Kind.FLOAT64;
+            default -> false;
+        };
+    }
+
+    private boolean mayNotHold(ColumnType column, Schema field, ValueType given) {
+        boolean hasFractions = given == ValueType.FLOAT32
+                || given == ValueType.FLOAT64
+                || (given == ValueType.DECIMAL
+                        && !"0"
+                                .equals(
+                                        field.parameters() == null
+                                                ? null
+                                                : field.parameters().get(Decimal.SCALE_FIELD)));
+        return !rules.fields().mixesTypes()
+                && ((given == ValueType.STRING && NUMBERS.contains(column.kind()))
+                        || (hasFractions && column.kind() == Kind.WHOLE_NUMBER));
+    }
+
+    /** H2 upserts without one, and for MySQL any unique key counts. */
+    private boolean lacksUniqueKey(TableName table, List<String> key) {
+        if (engine.dialect() instanceof H2Dialect || engine.dialect().upsertsWithoutKey()) {
+            return false;
+        }
+        return database.describe(handle -> Catalog.find(handle.getConnection(), engine.dialect(), table, Catalog.STORED)
+                        != null
+                && handle.inTransaction(open -> engine.read(open, table, new Omissions())).constraints().stream()
+                        .noneMatch(each -> each.kind().refusesRows()
+                                && each.parent() == null
+                                && Set.copyOf(each.columns()).equals(Set.copyOf(key))));
+    }
+
+    private static String place(TableName table, TableColumn column) {
+        return "column '" + column.name() + "' of table " + table;
+    }
+}

@@ -1,0 +1,194 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sink.table.TableNote.Made;
+import dev.millrace.connector.jdbc.sink.table.TableNote.MadeColumn;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Widens the columns that a sink has made, when a row needs that. A column whose type was changed since is the user's. */
+public final class ColumnGrowth {
+
+    /**
+     * A value that a row has for a column.
+     *
+     * @param field the column as the row would make it
+     * @param value in Java's class
+     * @param isRefused whether the sink's own conversion refuses it
+     * @param isChanged whether that takes it changed, once the column is known not to grow
+     * @param definition the source's, if it is of this engine
+     */
+    public record Need(
+            TableColumn column,
+            Column field,
+            Object value,
+            boolean isRefused,
+            boolean isChanged,
+            @Nullable ColumnDefinition definition) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(ColumnGrowth.class);
+
+    private final Statements statements;
+    private final Engine engine;
+    private final TableNotes notes;
+    private final WiderTypes types;
+    private final Map<TableName, List<TableNote>> makers = new HashMap<>();
+
+    /** The tables and columns that could not grow. */
+    private final Set<List<Object>> fixed = new HashSet<>();
+
+    ColumnGrowth(Statements statements, TableNotes notes) {
+        this.statements = statements;
+        this.engine = statements.engine();
+        this.notes = notes;
+        this.types = new WiderTypes(engine.dialect());
+    }
+
+    void forget() {
+        makers.clear();
+    }
+
+    /** Returns the parts of a table that any connector has made; null if there are none. */
+    @Nullable
+    Made made(TableName table) {
+        return makers(table).stream().map(TableNote::made).findFirst().orElse(null);
+    }
+
+    private List<TableNote> makers(TableName table) {
+        return makers.computeIfAbsent(table, absent -> {
+            List<TableNote> named = notes.all()
+                    .filter(note -> note.made() != null && note.name().equals(table))
+                    .toList();
+            String id = named.isEmpty() ? "" : statements.database().call(handle -> engine.tableId(handle, table));
+            return named.stream()
+                    .filter(note -> Objects.requireNonNull(note.made()).id().equals(id))
+                    .toList();
+        });
+    }
+
+    private @Nullable MadeColumn made(TableName table, TableColumn column) {
+        return makers(table).stream()
+                .flatMap(note -> Objects.requireNonNull(note.made()).columns().stream())
+                .filter(made -> made.name().equals(column.name())
+                        && made.type().equals(column.type().name()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    public boolean mayGrow(TableName table, TableColumn column) {
+        return !fixed.contains(List.of(table, column.name())) && made(table, column) != null;
+    }
+
+    /** Notes a column that the sink has added or widened. */
+    void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
+        String id = statements.database().call(handle -> engine.tableId(handle, note.name()));
+        Made before =
+                note.made() == null || !note.made().id().equals(id) ? new Made(id, List.of(), List.of()) : note.made();
+        Made made = before.with(column);
+        notes.put(note.with(new Made(
+                id,
+                made.columns(),
+                Stream.concat(made.types().stream(), userTypes.stream()).toList())));
+        forget();
+    }
+
+    /** Widens a column if that helps. Returns whether the row is to be made again. */
+    public boolean grow(TableName table, Need need, List<Column> keys) {
+        TableColumn column = need.column();
+        MadeColumn made = fixed.contains(List.of(table, column.name())) ? null : made(table, column);
+        if (made == null) {
+            return false;
+        }
+        if (addLabels(column.type(), need.value())) {
+            return true;
+        }
+        String ofSource = need.definition() == null ? "" : need.definition().type();
+        boolean follows = !ofSource.isEmpty()
+                && !ofSource.equals(made.sourceType())
+                && engine.fragments().isType(ofSource)
+                && types.holds(engine.dialect().types().existing(ofSource), column.type());
+        // A JSON column is kept for the source's own, and so is any whose document is malformed.
+        boolean needsMore = column.type().kind() == ColumnType.Kind.JSON
+                ? need.isChanged() && made.sourceType().isEmpty()
+                : need.isRefused() || need.isChanged() || types.isBeyond(column.type(), need.value());
+        String wider =
+                follows ? ofSource : needsMore ? types.of(column.type(), need.field(), keys, need.value()) : null;
+        if (wider != null && widen(table, column, wider, ofSource)) {
+            return true;
+        }
+        return (wider != null || need.isChanged()) && fixed.add(List.of(table, column.name()));
+    }
+
+    private boolean addLabels(ColumnType type, Object value) {
+        ColumnType element = type.element();
+        if (element != null && value instanceof List<?> list) {
+            return list.stream().filter(Objects::nonNull).anyMatch(each -> addLabels(element, each));
+        }
+        Set<String> own = type.kind() == ColumnType.Kind.OTHER && value instanceof String
+                ? notes.all()
+                        .flatMap(note -> Stream.ofNullable(note.made()))
+                        .flatMap(made -> made.types().stream())
+                        .collect(Collectors.toSet())
+                : Set.of();
+        AtomicBoolean added = new AtomicBoolean();
+        return !own.isEmpty()
+                && statements.attempt(handle -> added.set(engine.addLabel(handle, type.name(), value.toString(), own)))
+                        == null
+                && added.get();
+    }
+
+    private boolean widen(TableName table, TableColumn column, String type, String ofSource) {
+        String name = Printable.line(column.name());
+        JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
+        if (refusal != null) {
+            LOG.warn(
+                    "Column '{}' of table {} can't grow to hold a new value; widen it by hand: {}",
+                    name,
+                    table,
+                    statements.database().explain(refusal));
+            return false;
+        }
+        Catalog.Table changed = statements.find(table);
+        TableColumn wider = changed == null ? null : changed.columns().get(column.name());
+        if (wider == null) {
+            return true;
+        }
+        if (wider.type().kind() == ColumnType.Kind.TEXT && column.type().kind() != ColumnType.Kind.TEXT) {
+            LOG.warn(
+                    "Column '{}' of table {} is text from here on, because {} can't hold a new value.",
+                    name,
+                    table,
+                    column.type().name());
+        } else {
+            LOG.info(
+                    "widens table={} column={} type={}",
+                    table,
+                    name,
+                    wider.type().name());
+        }
+        notes.own().stream()
+                .filter(note -> note.name().equals(table))
+                .findFirst()
+                .ifPresent(note ->
+                        onMade(note, new MadeColumn(column.name(), wider.type().name(), ofSource), List.of()));
+        return true;
+    }
+}

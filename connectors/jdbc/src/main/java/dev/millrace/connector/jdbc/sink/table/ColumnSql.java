@@ -1,0 +1,79 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.PlainDefault;
+import dev.millrace.connector.jdbc.sink.table.TableNote.Omitted;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The clauses of a new column, and what they leave out of its definition.
+ *
+ * @param value the clause of its default, and its attributes
+ */
+record ColumnSql(String start, String value, String required, List<Omitted> omitted) {
+
+    /**
+     * Returns the forms that a defined column may have, from the most faithful to the plain one.
+     *
+     * @param own whether the definition is of this engine
+     * @param plainType the type for its values
+     */
+    static List<ColumnSql> forms(
+            Engine engine, boolean own, Column column, ColumnDefinition definition, String plainType, String table) {
+        String name = engine.dialect().quote(column.name()) + " ";
+        String place = table + "." + column.name();
+        String required = definition.required() || !column.nullable() ? " NOT NULL" : "";
+        Map<String, List<Omitted>> types = new LinkedHashMap<>();
+        if (own && engine.fragments().isType(definition.type())) {
+            if (engine.fragments().isType(definition.collation())) {
+                types.put((definition.type() + " " + definition.collation()).strip(), List.of());
+            }
+            types.putIfAbsent(definition.type(), List.of(new Omitted("collation of", place)));
+        }
+        types.putIfAbsent(plainType, own ? List.of(new Omitted("type of", place)) : List.of());
+        List<ColumnSql> forms = new ArrayList<>();
+        types.forEach((type, ofType) -> values(engine, own, column, definition, place)
+                .forEach((value, ofValue) -> forms.add(new ColumnSql(
+                        name + type,
+                        value,
+                        required,
+                        Stream.concat(ofType.stream(), ofValue.stream()).toList()))));
+        return forms;
+    }
+
+    private static Map<String, List<Omitted>> values(
+            Engine engine, boolean own, Column column, ColumnDefinition definition, String place) {
+        String sql = definition.defaultValue();
+        String attributes = definition.attributes();
+        Map<String, List<Omitted>> values = new LinkedHashMap<>();
+        if (own
+                && engine.fragments().isHarmless(sql)
+                && attributes.matches("(?i)(ON UPDATE \\w*timestamp(\\(\\d?\\))?)? ?(INVISIBLE)?")) {
+            values.put(
+                    (sql.isEmpty() ? "" : engine.defaultClause(sql)) + (attributes.isEmpty() ? "" : " " + attributes),
+                    List.of());
+        }
+        List<Omitted> ofAttributes =
+                attributes.contains("ON UPDATE") ? List.of(new Omitted("ON UPDATE of", place)) : List.of();
+        PlainDefault plain = PlainDefault.of(sql);
+        String literal = plain == null ? null : plain.sql(engine, ConnectTypes.valueType(column.type()));
+        if (literal != null) {
+            values.putIfAbsent(" DEFAULT " + literal, ofAttributes);
+        }
+        values.putIfAbsent(
+                "",
+                sql.isEmpty() || sql.startsWith("NULL::") ? ofAttributes : List.of(new Omitted("default of", place)));
+        return values;
+    }
+
+    String text() {
+        return start + required + value;
+    }
+}

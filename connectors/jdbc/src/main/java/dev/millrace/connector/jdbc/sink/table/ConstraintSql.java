@@ -1,0 +1,137 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.Constraint;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the statements that give a table its source's constraints.
+ *
+ * @param own whether their SQL is that of this engine
+ */
+record ConstraintSql(Engine engine, boolean own) {
+
+    private static final Pattern RULE =
+            Pattern.compile("ON (UPDATE|DELETE) (CASCADE|RESTRICT|NO ACTION|SET NULL|SET DEFAULT)");
+
+    private static final int NAME_CHARACTERS_KEPT = 13;
+
+    /** Returns the names that a constraint may have, the better one first. MySQL names an index like its column, which elsewhere could be a table's name. */
+    List<String> names(Constraint constraint, String table) {
+        String name = constraint.name();
+        String suffix =
+                switch (constraint.kind()) {
+                    case FOREIGN_KEY -> "fkey";
+                    case CHECK ->
+                        "check_" + Integer.toHexString(constraint.sql().hashCode());
+                    default -> constraint.kind().refusesRows() ? "key" : "idx";
+                };
+        String end = name.isEmpty()
+                ? Stream.concat(constraint.columns().stream(), Stream.of(suffix))
+                        .collect(Collectors.joining("_"))
+                : name;
+        String longer = table + "_" + end;
+        if (engine.dialect().tooLong(longer) != null) {
+            longer = table.substring(
+                            0,
+                            table.offsetByCodePoints(
+                                    0, Math.min(NAME_CHARACTERS_KEPT, table.codePointCount(0, table.length()))))
+                    + "_" + Integer.toHexString(longer.hashCode());
+        }
+        boolean keepsName = !name.isEmpty()
+                && engine.dialect().tooLong(name) == null
+                && (own || (name.contains("_") && !constraint.columns().contains(name)));
+        return keepsName ? List.of(name, longer) : List.of(longer);
+    }
+
+    /** Returns the statement for all but a foreign key; null if this engine can't have it. */
+    @Nullable
+    String add(Constraint constraint, String name, Catalog.Table table) {
+        Dialect dialect = engine.dialect();
+        Constraint.Kind kind = constraint.kind();
+        List<TableColumn> columns = columns(constraint.columns(), table);
+        String sql = ownSql(constraint);
+        if (sql == null && columns.isEmpty()) {
+            return null;
+        }
+        if ((kind == Constraint.Kind.CHECK || kind == Constraint.Kind.UNIQUE_KEY) && engine.addsConstraints()) {
+            return alter(table.name(), name, sql == null ? "UNIQUE " + list(Dialect.names(columns)) : sql);
+        }
+        if (sql == null) {
+            sql = kind.refusesRows()
+                    ? list(Dialect.names(columns))
+                    : columns.stream().map(engine::indexPart).collect(Collectors.joining(", ", "(", ")"));
+        }
+        String words = kind == Constraint.Kind.UNIQUE_KEY
+                ? "UNIQUE INDEX"
+                : kind.name().replace('_', ' ');
+        return "CREATE " + words + " " + dialect.quote(name) + " ON " + dialect.quote(table.name()) + " " + sql;
+    }
+
+    /** Returns the constraint's own SQL; null if it has none that may run here. */
+    @Nullable
+    String ownSql(Constraint constraint) {
+        String start =
+                switch (constraint.kind()) {
+                    case PRIMARY_KEY -> "PRIMARY KEY \\((?!.*DEFERRABLE)";
+                    case UNIQUE_KEY -> "UNIQUE ";
+                    case CHECK -> "CHECK |EXCLUDE ";
+                    case FOREIGN_KEY -> "ON |MATCH |DEFERRABLE|NOT ";
+                    default -> "USING |\\(";
+                };
+        String sql = constraint.sql();
+        return own && sql.matches("(?s)(" + start + ").*") && engine.fragments().isHarmless(sql) ? sql : null;
+    }
+
+    /** Returns the statement for a foreign key; null if one of its columns is missing. */
+    @Nullable
+    String addForeignKey(Constraint key, String name, Catalog.Table table, Catalog.Table parent) {
+        List<TableColumn> columns = columns(key.columns(), table);
+        List<TableColumn> parentColumns =
+                columns(Objects.requireNonNull(key.parent()).columns(), parent);
+        return columns.isEmpty() || parentColumns.isEmpty()
+                ? null
+                : alter(
+                        table.name(),
+                        name,
+                        foreignKey(key, Dialect.names(columns), parent.name(), Dialect.names(parentColumns)));
+    }
+
+    String foreignKey(Constraint key, List<String> columns, TableName parent, List<String> parentColumns) {
+        String rules = Objects.requireNonNullElseGet(
+                ownSql(key),
+                () -> RULE.matcher(key.sql()).results().map(MatchResult::group).collect(Collectors.joining(" ")));
+        return ("FOREIGN KEY " + list(columns) + " REFERENCES "
+                        + engine.dialect().quote(parent) + " " + list(parentColumns) + " " + rules)
+                .strip();
+    }
+
+    private String alter(TableName table, String name, String sql) {
+        return "ALTER TABLE " + engine.dialect().quote(table) + " ADD CONSTRAINT "
+                + engine.dialect().quote(name) + " " + sql;
+    }
+
+    String list(List<String> names) {
+        return names.stream().map(engine.dialect()::quote).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    /** Returns the table's columns of these names; none if one is missing. */
+    private static List<TableColumn> columns(List<String> names, Catalog.Table table) {
+        List<TableColumn> found = names.stream()
+                .flatMap(name ->
+                        Stream.ofNullable(Catalog.match(name, table.columns().keySet())))
+                .map(name -> Objects.requireNonNull(table.columns().get(name)))
+                .toList();
+        return found.size() == names.size() ? found : List.of();
+    }
+}

@@ -1,0 +1,280 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.TableHeader;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.PlainDefault;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Sequence;
+import dev.millrace.rows.table.TableDefinition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Places and creates tables by their sources' definitions, and notes whose they are. Task's thread only. */
+public final class DescribedTables {
+
+    /**
+     * The settings.
+     *
+     * @param keepsSchemas whether a table that is named like its source goes to that source's schema
+     * @param keepsSql whether a definition of the same engine counts with its own SQL
+     * @param keepsConstraints whether a table has one row for each row of its source
+     * @param setting spells the table of an original topic
+     */
+    public record Rules(
+            boolean keepsSchemas, boolean keepsSql, boolean keepsConstraints, UnaryOperator<String> setting) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(DescribedTables.class);
+
+    private final Statements statements;
+    private final Engine engine;
+    private final TableNotes notes;
+    private final Rules rules;
+    private final Set<String> topicsBegun;
+    private final Completion completion;
+    private final ColumnGrowth growth;
+    private final Map<TableName, TableName> places = new HashMap<>();
+
+    /** @param topicsBegun those that the connector has written before this task began */
+    public DescribedTables(Database database, Engine engine, TableNotes notes, Rules rules, Set<String> topicsBegun) {
+        this.statements = new Statements(database, engine);
+        this.engine = engine;
+        this.notes = notes;
+        this.rules = rules;
+        this.topicsBegun = topicsBegun;
+        this.completion = new Completion(statements, notes);
+        this.growth = new ColumnGrowth(statements, notes);
+    }
+
+    public Completion completion() {
+        return completion;
+    }
+
+    public ColumnGrowth growth() {
+        return growth;
+    }
+
+    public EmptiedTables emptied() {
+        return new EmptiedTables(statements, notes, rules.setting());
+    }
+
+    /** Returns the definitions in a record that comes from its source's own topic; null without any. */
+    public static @Nullable DefinedTable definedIn(SinkRecord record) throws ValueException {
+        DefinedTable defined = DefinedTable.in(record.valueSchema());
+        return defined != null && defined.table().topic().equals(record.originalTopic()) ? defined : null;
+    }
+
+    /** Returns whether the SQL of a definition counts. */
+    public boolean isOwn(@Nullable DefinedTable defined) {
+        return defined != null && rules.keepsSql() && defined.table().engine().equals(engine.name());
+    }
+
+    /**
+     * Returns the table of a record. A copy stays where it has begun.
+     *
+     * @param wanted the table by the settings alone
+     */
+    public TableName place(TableName wanted, SinkRecord record) throws ValueException {
+        TableName known = places.get(wanted);
+        if (known != null) {
+            return known;
+        }
+        TableNote note = notes.of(wanted);
+        if (note != null && statements.find(note.name()) != null) {
+            places.put(wanted, note.name());
+            return note.name();
+        }
+        DefinedTable defined = definedIn(record);
+        TableName ofSource = defined == null ? null : placeOf(defined.table(), wanted);
+        if (ofSource == null) {
+            return wanted;
+        }
+        boolean stays = statements.find(wanted) != null
+                && (topicsBegun.contains(record.originalTopic()) || statements.find(ofSource) == null);
+        return stays ? wanted : ofSource;
+    }
+
+    private @Nullable TableName placeOf(TableDefinition source, TableName wanted) {
+        String usual = engine.usualSchema();
+        if (usual == null || !rules.keepsSchemas() || wanted.parts().size() > 1) {
+            return null;
+        }
+        String schema = source.schema().isEmpty() ? usual : source.schema();
+        boolean hasSchema =
+                TableHeader.plain(wanted.table()).equalsIgnoreCase(TableHeader.plain(schema + "." + source.name()));
+        if (source.schema().isEmpty()) {
+            return hasSchema ? TableName.in(null, source.name()) : null;
+        }
+        boolean isSourceItself = statements.database().call(engine::databaseId).equals(source.database());
+        return (hasSchema || wanted.table().equalsIgnoreCase(source.name())) && !isSourceItself
+                ? TableName.in(schema, source.name())
+                : null;
+    }
+
+    public void forget() {
+        places.clear();
+        growth.forget();
+    }
+
+    /** Takes note of a table that exists, before its first row. */
+    public void onFound(TableName wanted, SinkRecord record, Catalog.Table table) throws ValueException {
+        DefinedTable defined = definedIn(record);
+        TableNote note = notes.of(wanted);
+        if (note == null || !note.name().equals(table.name())) {
+            boolean prepared = !topicsBegun.contains(record.originalTopic()) && growth.made(table.name()) == null;
+            note = new TableNote(
+                    origin(wanted, record, defined),
+                    table.name().parts(),
+                    prepared,
+                    false,
+                    null,
+                    new TableNote.Pending("", List.of(), sequences(defined), List.of()));
+            notes.put(note);
+        }
+        completion.onWritten(note, sequences(defined));
+    }
+
+    /** Returns whether the user has made a table, so that its columns stay as they are. */
+    public boolean isPrepared(TableName table) {
+        List<TableNote> named =
+                notes.own().stream().filter(note -> note.name().equals(table)).toList();
+        return named.isEmpty()
+                ? topicsBegun.isEmpty() && growth.made(table) == null
+                : named.stream().anyMatch(TableNote::prepared);
+    }
+
+    /**
+     * Creates a table.
+     *
+     * @param plain creates it without any definition
+     */
+    public void create(TableName wanted, SinkRecord record, NewTable table, Runnable plain) throws ValueException {
+        DefinedTable defined = definedIn(record);
+        TableNote old = notes.of(wanted);
+        if (old != null && old.filled()) {
+            LOG.warn(
+                    "Table {} was dropped, and gets only the records that come next; for the earlier ones, start again from nothing (--fresh).",
+                    table.name());
+        }
+        List<String> parts = table.name().parts();
+        if (parts.size() > wanted.parts().size() && !statements.createSchema(parts.get(0))) {
+            throw new ConnectException("table " + table.name() + " needs the schema " + Printable.line(parts.get(0))
+                    + ", which can't be created; create it, or name another with currentSchema in the URL");
+        }
+        TableNote.Origin origin = origin(wanted, record, defined);
+        TableCreation creation = defined == null
+                ? null
+                : new TableCreation(statements, table, defined, isOwn(defined), rules.keepsConstraints());
+        Supplier<TableNote.Pending> pending = () -> creation == null
+                ? new TableNote.Pending("", List.of(), List.of(), List.of())
+                : creation.pending(sequences(defined));
+        // A task that dies now leaves a table that the next one completes.
+        Runnable announce = () -> notes.put(new TableNote(origin, parts, false, false, null, pending.get()));
+        if (creation == null || !creation.create(announce)) {
+            createPlain(wanted, plain);
+        }
+        Catalog.Table created = statements.find(table.name());
+        if (created != null) {
+            TableNote.Made made = new TableNote.Made(
+                    statements.database().call(handle -> engine.tableId(handle, created.name())),
+                    created.columns().values().stream()
+                            .map(column -> madeColumn(column, defined))
+                            .toList(),
+                    creation == null ? List.of() : creation.createdTypes());
+            notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get()));
+            growth.forget();
+        }
+    }
+
+    private void createPlain(TableName wanted, Runnable plain) {
+        try {
+            plain.run();
+        } catch (JdbiException e) {
+            // The user may now make the table, which must not get the announced constraints.
+            TableNote announced = statements.database().isTransient(e) ? null : notes.of(wanted);
+            if (announced != null) {
+                notes.remove(announced);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Adds a column. A constant default fills the rows that are there, as it has in the source.
+     *
+     * @param plain adds the column without its definition
+     */
+    public void addColumn(TableName wanted, SinkRecord record, TableName table, Column column, Runnable plain)
+            throws ValueException {
+        DefinedTable defined = definedIn(record);
+        ColumnDefinition definition = defined == null ? null : defined.columns().get(column.name());
+        List<String> types = definition != null && isOwn(defined) ? statements.createTypes(definition) : List.of();
+        if (definition == null || !addDefined(table, column, definition, isOwn(defined))) {
+            plain.run();
+        }
+        TableNote note = notes.of(wanted);
+        Catalog.Table changed = statements.find(table);
+        TableColumn added = changed == null ? null : changed.columns().get(column.name());
+        if (note != null && added != null) {
+            growth.onMade(note, madeColumn(added, defined), types);
+        }
+    }
+
+    private boolean addDefined(TableName table, Column column, ColumnDefinition definition, boolean own) {
+        PlainDefault value = PlainDefault.of(definition.defaultValue());
+        ColumnDefinition constant = value == null || value.text() == null ? definition.withoutDefault() : definition;
+        String type = engine.dialect().types().declaration(column, List.of());
+        return ColumnSql.forms(engine, own, column, constant, type, table.table()).stream()
+                .anyMatch(form ->
+                        statements.attempt("ALTER TABLE " + engine.dialect().quote(table) + " ADD COLUMN "
+                                        + (form.value().contains(" DEFAULT ") ? form.text() : form.start()))
+                                == null);
+    }
+
+    private TableNote.MadeColumn madeColumn(TableColumn column, @Nullable DefinedTable defined) {
+        ColumnDefinition definition =
+                defined != null && isOwn(defined) ? defined.columns().get(column.name()) : null;
+        return new TableNote.MadeColumn(
+                column.name(), column.type().name(), definition == null ? "" : definition.type());
+    }
+
+    private TableNote.Origin origin(TableName wanted, SinkRecord record, @Nullable DefinedTable defined) {
+        return new TableNote.Origin(
+                wanted.toString(),
+                record.originalTopic(),
+                rules.setting().apply(record.originalTopic()),
+                defined == null ? "" : defined.table().schema(),
+                defined == null ? "" : defined.table().name());
+    }
+
+    private static List<TableNote.Last> sequences(@Nullable DefinedTable defined) {
+        List<TableNote.Last> lasts = new ArrayList<>();
+        for (ColumnDefinition column : defined == null
+                ? List.<ColumnDefinition>of()
+                : defined.columns().values()) {
+            Sequence sequence = column.sequence();
+            if (sequence != null) {
+                lasts.add(new TableNote.Last(column.name(), sequence.last()));
+            }
+        }
+        return lasts;
+    }
+}

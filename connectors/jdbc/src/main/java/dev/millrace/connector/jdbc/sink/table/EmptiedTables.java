@@ -1,0 +1,62 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the tables that have lost all their rows while the sink was stopped. */
+public final class EmptiedTables {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EmptiedTables.class);
+
+    private final Statements statements;
+    private final TableNotes notes;
+    private final UnaryOperator<String> setting;
+
+    /** @param setting spells the table of a topic */
+    EmptiedTables(Statements statements, TableNotes notes, UnaryOperator<String> setting) {
+        this.statements = statements;
+        this.notes = notes;
+        this.setting = setting;
+    }
+
+    /**
+     * Warns of each such table of these topics. A table without a key may be a queue that its reader empties, and is not filled again.
+     *
+     * @param rewrite has a topic written from its beginning
+     */
+    public void find(Set<String> topics, Consumer<String> rewrite) {
+        Map<String, List<TableNote>> byTopic = notes.own().stream()
+                .filter(note -> topics.contains(note.origin().topic())
+                        && note.origin()
+                                .setting()
+                                .equals(setting.apply(note.origin().topic())))
+                .collect(Collectors.groupingBy(note -> note.origin().topic()));
+        byTopic.forEach((topic, all) -> all.stream().filter(TableNote::filled).forEach(note -> {
+            Catalog.Table table = statements.find(note.name());
+            if (table != null && statements.hasRows(table.name())) {
+                return;
+            }
+            String cause = table == null ? "dropped" : "emptied";
+            if (all.size() == 1 && (table == null || !table.primaryKey().isEmpty())) {
+                rewrite.accept(topic);
+                LOG.warn(
+                        "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
+                        note.name(),
+                        cause);
+            } else {
+                LOG.warn(
+                        "Table {} was {}, and gets only new records; --fresh writes all rows again.",
+                        note.name(),
+                        cause);
+            }
+            notes.put(note.with(false, note.pending()));
+        }));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs statements that a table can do without. */
+record Statements(Database database, Engine engine) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
+
+    /**
+     * Returns the database's refusal; null if the work is done.
+     *
+     * @throws JdbiException when a retry may help
+     */
+    @Nullable
+    JdbiException attempt(HandleConsumer<SQLException> work) {
+        try {
+            database.defineAll(work);
+            return null;
+        } catch (JdbiException e) {
+            if (database.isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("definition refused: error={}", database.explain(e));
+            return e;
+        }
+    }
+
+    @Nullable
+    JdbiException attempt(String sql) {
+        return attempt(handle -> Engine.execute(handle, sql));
+    }
+
+    /** Returns the first of a column's forms that the database takes; else the last. */
+    ColumnSql firstTaken(List<ColumnSql> forms) {
+        String probe = engine.dialect().quote("millrace_" + UUID.randomUUID());
+        for (ColumnSql form : forms.subList(0, forms.size() - 1)) {
+            JdbiException refusal = attempt(handle -> {
+                Engine.execute(handle, "CREATE TEMPORARY TABLE " + probe + " (" + form.text() + ")");
+                Engine.execute(handle, "DROP TABLE " + probe);
+            });
+            if (refusal == null) {
+                return form;
+            }
+        }
+        return forms.get(forms.size() - 1);
+    }
+
+    /** Creates the user types of a column where it can, and returns the identifiers of the new ones. */
+    List<String> createTypes(ColumnDefinition column) {
+        List<String> created = new ArrayList<>();
+        boolean done = column.userTypes().isEmpty()
+                || attempt(handle -> created.addAll(engine.createTypes(handle, column))) == null;
+        return done ? created : List.of();
+    }
+
+    /** Returns whether a schema exists by now. */
+    boolean createSchema(String name) {
+        return database.call(handle -> Catalog.hasSchema(handle.getConnection(), name))
+                || (engine.dialect().tooLong(name) == null
+                        && attempt("CREATE SCHEMA IF NOT EXISTS "
+                                        + engine.dialect().quote(name))
+                                == null);
+    }
+
+    Catalog.@Nullable Table find(TableName table) {
+        return database.describe(
+                        handle -> Optional.ofNullable(Catalog.find(handle.getConnection(), engine.dialect(), table)))
+                .orElse(null);
+    }
+
+    /** A table that the user may only write counts as filled. */
+    boolean hasRows(TableName table) {
+        try {
+            return database.call(handle -> Catalog.hasRows(handle, engine.dialect(), table));
+        } catch (JdbiException e) {
+            if (database.isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("table not read: error={}", database.explain(e));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.Constraint;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sink must know about one of its tables at a later start.
+ *
+ * @param table the parts of its name
+ * @param prepared whether the user has made it. A table that an earlier version has written is neither that nor made.
+ * @param filled whether it had rows when the sink last looked
+ */
+public record TableNote(
+        Origin origin,
+        List<String> table,
+        boolean prepared,
+        boolean filled,
+        @Nullable Made made,
+        @Nullable Pending pending) {
+
+    /**
+     * The records of the table.
+     *
+     * @param name the table by the settings alone, which identifies the note
+     * @param setting the table of the original topic, as the settings spell it
+     * @param schema this and the next name the source's table, if it is defined
+     */
+    public record Origin(String name, String topic, String setting, String schema, String table) {}
+
+    /**
+     * The parts that the sink has made.
+     *
+     * @param id see {@link Engine#tableId}
+     * @param types the identifiers of user types
+     */
+    public record Made(String id, List<MadeColumn> columns, List<String> types) {
+
+        Made with(MadeColumn column) {
+            return new Made(
+                    id,
+                    Stream.concat(
+                                    columns.stream()
+                                            .filter(other -> !other.name().equals(column.name())),
+                                    Stream.of(column))
+                            .toList(),
+                    types);
+        }
+    }
+
+    /**
+     * A column, as long as it has this type.
+     *
+     * @param sourceType that of its definition, if the source is of the same engine
+     */
+    public record MadeColumn(String name, String type, String sourceType) {}
+
+    /**
+     * The work after the load.
+     *
+     * @param engine that of the constraints' SQL; empty if only their columns count
+     */
+    public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {}
+
+    /** The highest number that the source's sequence of a column has given. */
+    public record Last(String column, long number) {}
+
+    public record Omitted(String kind, String name) {}
+
+    TableName name() {
+        return new TableName(table);
+    }
+
+    TableNote with(Made other) {
+        return new TableNote(origin, table, prepared, filled, other, pending);
+    }
+
+    TableNote with(boolean hasRows, @Nullable Pending left) {
+        return new TableNote(origin, table, prepared, hasRows, made, left);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.table.RecordJson;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The notes on the tables of a database. They are rows of the table of offsets; without that, they last as long as the task. */
+public final class TableNotes {
+
+    /**
+     * The table of offsets.
+     *
+     * @param columns those for connector, topic, partition, offset, and any text
+     */
+    public record Store(TableName table, List<String> columns) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableNotes.class);
+
+    /** Keeps the notes out of the connector's own rows, which it reads often. */
+    private static final String OWNER = "tables of ";
+
+    private static final int NO_PARTITION = -1;
+
+    private final Database database;
+    private final Dialect dialect;
+    private final @Nullable Store store;
+    private final String owner;
+    private final Map<String, TableNote> own = new LinkedHashMap<>();
+    private final List<TableNote> others = new ArrayList<>();
+
+    public TableNotes(Database database, Dialect dialect, @Nullable Store store, String connector) {
+        this.database = database;
+        this.dialect = dialect;
+        this.store = store;
+        this.owner = OWNER + connector;
+    }
+
+    /** Reads all notes, which other tasks may have changed. */
+    public void reload() {
+        if (store == null) {
+            return;
+        }
+        List<String> columns = store.columns();
+        List<Map.Entry<String, String>> rows = database.call(handle -> handle.select(
+                        dialect.select(store.table(), List.of(columns.get(0), columns.get(4)), columns.subList(2, 3)),
+                        NO_PARTITION)
+                .map((row, context) -> Map.entry(row.getString(1), String.valueOf(row.getString(2))))
+                .list());
+        own.clear();
+        others.clear();
+        rows.forEach(row -> parse(row.getValue()).ifPresent(note -> {
+            if (row.getKey().equals(owner)) {
+                own.put(note.origin().name(), note);
+            } else {
+                others.add(note);
+            }
+        }));
+    }
+
+    private static Optional<TableNote> parse(String text) {
+        try {
+            return Optional.of(RecordJson.read(text, TableNote.class))
+                    .filter(note -> note.origin() != null && !note.table().isEmpty());
+        } catch (ValueException e) {
+            LOG.warn(
+                    "A note in the table of offsets is damaged, so its table counts as the user's own: {}",
+                    e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the connector's note for the table that the settings name; null without one. */
+    @Nullable
+    TableNote of(TableName wanted) {
+        String name = wanted.toString();
+        if (store != null && !own.containsKey(name)) {
+            String query = dialect.select(
+                    store.table(),
+                    store.columns().subList(4, 5),
+                    store.columns().subList(0, 3));
+            database.call(handle -> handle.select(query, owner, key(name), NO_PARTITION)
+                            .mapTo(String.class)
+                            .findFirst())
+                    .flatMap(TableNotes::parse)
+                    .ifPresent(note -> own.put(name, note));
+        }
+        return own.get(name);
+    }
+
+    List<TableNote> own() {
+        return List.copyOf(own.values());
+    }
+
+    /** Returns the notes of all connectors, the own ones first. */
+    Stream<TableNote> all() {
+        return Stream.concat(own().stream(), others.stream());
+    }
+
+    void put(TableNote note) {
+        if (note.equals(own.get(note.origin().name()))) {
+            return;
+        }
+        if (store != null) {
+            try {
+                database.transaction(handle -> write(handle, store, note));
+            } catch (JdbiException e) {
+                SQLException failure = Database.cause(e);
+                if (failure == null || !dialect.isDuplicateKey(failure)) {
+                    throw e;
+                }
+                // Another task has just written its first note.
+                database.transaction(handle -> write(handle, store, note));
+            }
+        }
+        own.put(note.origin().name(), note);
+    }
+
+    private void write(Handle handle, Store store, TableNote note) {
+        String text = RecordJson.write(note);
+        String key = key(note.origin().name());
+        List<String> columns = store.columns();
+        if (handle.execute(
+                        dialect.update(store.table(), columns.subList(0, 3), columns.subList(4, 5)),
+                        text,
+                        owner,
+                        key,
+                        NO_PARTITION)
+                == 0) {
+            handle.execute(dialect.insert(store.table(), columns), owner, key, NO_PARTITION, 0L, text);
+        }
+    }
+
+    void remove(TableNote note) {
+        if (store != null) {
+            database.transaction(handle -> handle.execute(
+                    dialect.delete(store.table(), store.columns().subList(0, 3)),
+                    owner,
+                    key(note.origin().name()),
+                    NO_PARTITION));
+        }
+        own.remove(note.origin().name());
+    }
+
+    private static String key(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+}

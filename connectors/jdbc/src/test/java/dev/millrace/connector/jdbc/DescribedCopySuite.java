@@ -1,0 +1,305 @@
+package dev.millrace.connector.jdbc;
+
+import static dev.millrace.connector.jdbc.Copy.execute;
+import static dev.millrace.connector.jdbc.Copy.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.connector.jdbc.sink.Sink;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What each kind of target makes of a described source, on the first day and later. */
+abstract class DescribedCopySuite {
+
+    private static final String SHOP = """
+            create table customers (id SERIAL, email varchar(40) not null, tier varchar(12) default 'it''s basic' not null,
+              visits int default -1, joined timestamp default current_timestamp, unique (email));
+            create table orders (id SERIAL, customer bigint not null, total decimal(8, 2) default 0.50,
+              constraint orders_customer foreign key (customer) references customers (id) on delete cascade);
+            create index orders_by_total on orders (total);
+            create table refunds (id int primary key, reason varchar(9));
+            create view big_orders as select * from orders;
+            insert into customers (email) values ('a@example.org'), ('b@example.org');
+            insert into orders (customer, total) values (1, 2.25), (2, 3.25), (2, 4.25);
+            """;
+
+    final TestDatabase kind;
+    Copy copy;
+
+    DescribedCopySuite(TestDatabase kind) {
+        this.kind = kind;
+    }
+
+    String newDatabase() {
+        return kind == TestDatabase.H2 ? kind.newDatabase() + ";DATABASE_TO_LOWER=TRUE" : kind.newDatabase();
+    }
+
+    @BeforeEach
+    void connect() {
+        copy = new Copy(newDatabase(), newDatabase());
+    }
+
+    @AfterEach
+    void disconnect() {
+        copy.close();
+    }
+
+    final void source(String script) {
+        execute(copy.from, SourceFixture.translate(kind, script));
+    }
+
+    final void target(String script) {
+        execute(copy.to, SourceFixture.translate(kind, script));
+    }
+
+    final List<String> rows(String query) {
+        return texts(copy.to, query);
+    }
+
+    private void assertShopWorks() {
+        if (kind == TestDatabase.SQLITE) {
+            target("pragma foreign_keys = on");
+        }
+        target("insert into customers (email) values ('c@example.org')");
+        assertThat(rows("select id, tier, visits from customers where joined is not null order by id"))
+                .containsExactly("1 it's basic -1", "2 it's basic -1", "3 it's basic -1");
+        assertThatThrownBy(() -> target("insert into customers (email) values ('a@example.org')"))
+                .isInstanceOf(JdbiException.class);
+        assertThatThrownBy(() -> target("insert into orders (customer) values (99)"))
+                .isInstanceOf(JdbiException.class);
+        target("delete from customers where id = 2");
+        assertThat(rows("select id, total from orders")).containsExactly("1 2.25");
+        assertThat(indexes("orders")).contains("orders_by_total");
+        assertThat(rows("select reason from refunds")).isEmpty();
+    }
+
+    final List<String> indexes(String table) {
+        try (ResultSet rows = copy.to
+                .getConnection()
+                .getMetaData()
+                .getIndexInfo(copy.to.getConnection().getCatalog(), null, table, false, true)) {
+            List<String> names = new ArrayList<>();
+            while (rows.next()) {
+                names.add(rows.getString("INDEX_NAME"));
+            }
+            return names;
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void a_copy_has_the_defaults_keys_indexes_and_sequences_of_its_source() {
+        source(SHOP);
+        copy.run();
+
+        assertShopWorks();
+        assertThat(copy.warnings.lines())
+                .singleElement()
+                .asString()
+                .startsWith("Left out of the copy: view big_orders.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"H2", "SQLITE"})
+    void so_has_a_copy_from_another_engine(TestDatabase other) {
+        copy.close();
+        copy = new Copy(
+                other.newDatabase() + (other == TestDatabase.H2 ? ";DATABASE_TO_LOWER=TRUE" : ""), newDatabase());
+        execute(copy.from, SourceFixture.translate(other, SHOP));
+        copy.run();
+
+        assertShopWorks();
+    }
+
+    @Test
+    void a_task_that_died_after_the_last_row_is_completed_by_the_next() {
+        source(SHOP);
+        copy.read().write(Sink.Host.JVM, task -> {});
+        assertThat(indexes("orders")).doesNotContain("orders_by_total");
+
+        copy.write();
+
+        assertShopWorks();
+    }
+
+    @Test
+    void without_an_end_of_input_a_pause_ends_the_load() {
+        source(SHOP);
+        AtomicLong nowMs = new AtomicLong();
+        copy.read().write(new Sink.Host(nowMs::get, 1 << 20), task -> {
+            for (int i = 0; i < 14; i++) {
+                nowMs.addAndGet(5_000);
+                task.put(List.of());
+            }
+        });
+
+        assertShopWorks();
+    }
+
+    @Test
+    void a_followed_table_gets_no_constraint_that_the_rest_of_a_deleted_row_would_break() {
+        source(SHOP);
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source("delete from customers where id = 1;\ninsert into customers (email) values ('a@example.org')");
+        copy.run();
+
+        assertThat(rows("select id from customers where email = 'a@example.org' order by id"))
+                .containsExactly("1", "3");
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("later rows may break it"));
+    }
+
+    @Test
+    void a_prepared_table_has_its_sequence_moved_and_its_columns_left_alone() {
+        target("create table notes (id SERIAL, v int not null)");
+        copy.add("notes", 7, Schema.OPTIONAL_INT32_SCHEMA, 1).write();
+        target("insert into notes (v) values (2)");
+        assertThat(rows("select id, v from notes order by id")).containsExactly("7 1", "8 2");
+
+        assertThatThrownBy(copy.add("notes", 9, Schema.STRING_SCHEMA, "01067")::write)
+                .hasMessageContaining("would read differently");
+        copy.topics.get("notes").remove(1);
+        assertThatThrownBy(copy.add("notes", 9, Schema.OPTIONAL_INT32_SCHEMA, null)::write)
+                .isInstanceOf(ConnectException.class);
+        assertThatThrownBy(() -> target("insert into notes (v) values (null)")).isInstanceOf(JdbiException.class);
+    }
+
+    @Test
+    void a_column_grows_from_int_to_bigint_to_decimals_to_text_and_keeps_its_values() {
+        copy.add("t", 1, Schema.INT32_SCHEMA, 7)
+                .add("t", 2, Schema.INT64_SCHEMA, 9_007_199_254_740_993L)
+                .write();
+        assertThat(rows("select v from t order by id")).containsExactly("7", "9007199254740993");
+
+        copy.add("t", 3, Decimal.schema(1), new BigDecimal("1.5"))
+                .add("t", 4, Decimal.schema(3), new BigDecimal("0.125"))
+                .write();
+        copy.add("t", 5, Schema.STRING_SCHEMA, "01067").write();
+
+        List<String> values = rows("select v from t order by id");
+        assertThat(values.subList(0, 4).stream().map(BigDecimal::new))
+                .usingElementComparator(BigDecimal::compareTo)
+                .containsExactly(
+                        new BigDecimal(7),
+                        new BigDecimal("9007199254740993"),
+                        new BigDecimal("1.5"),
+                        new BigDecimal("0.125"));
+        assertThat(values.get(4)).isEqualTo("01067");
+        assertThat(copy.warnings.lines()).singleElement().asString().contains("'v'", "is text from here on");
+    }
+
+    @Test
+    void a_float_keeps_all_its_digits_when_its_column_grows() {
+        copy.add("t", 1, Schema.FLOAT64_SCHEMA, 0.1 + 0.2)
+                .add("t", 2, Schema.INT64_SCHEMA, Long.MAX_VALUE - 1)
+                .write();
+        copy.add("t", 3, Schema.STRING_SCHEMA, "n/a").write();
+
+        List<String> values = rows("select v from t order by id");
+        assertThat(Double.parseDouble(values.get(0))).isEqualTo(0.1 + 0.2);
+        assertThat(values.subList(1, 3)).containsExactly("9223372036854775806", "n/a");
+    }
+
+    @Test
+    void a_column_follows_its_source_and_a_new_one_has_its_default_in_old_rows() {
+        source("create table t (id int primary key, v varchar(3));\ninsert into t values (1, 'abc')");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source("""
+                drop table t;
+                create table t (id bigint primary key, v varchar(30), tier varchar(9) default 'basic' not null);
+                insert into t values (5000000000, 'a longer text', 'gold')""");
+        copy.run();
+
+        assertThat(rows("select * from t order by id")).containsExactly("1 abc basic", "5000000000 a longer text gold");
+    }
+
+    @Test
+    void a_dropped_or_emptied_table_is_written_again() {
+        copy.add("t", 1, Schema.INT32_SCHEMA, 7).write();
+        target("drop table t");
+        copy.add("t", 2, Schema.INT32_SCHEMA, 8).write();
+        assertThat(rows("select v from t order by id")).containsExactly("7", "8");
+
+        target("delete from t");
+        copy.write();
+
+        assertThat(rows("select v from t order by id")).containsExactly("7", "8");
+        assertThat(copy.warnings.lines()).hasSize(2).allMatch(line -> line.contains("is written again"));
+    }
+
+    @Test
+    void an_emptied_table_without_a_key_is_only_reported_once() {
+        source("create table log (line varchar(9));\ninsert into log values ('a')");
+        copy.run();
+        target("delete from log");
+        copy.write();
+        copy.write();
+
+        assertThat(rows("select line from log")).isEmpty();
+        assertThat(copy.warnings.lines()).singleElement().asString().contains("log was emptied", "--fresh");
+    }
+
+    @Test
+    void fields_that_differ_in_case_share_their_column() {
+        target("create table t (id int primary key, town varchar(9))");
+        Schema schema = SchemaBuilder.struct()
+                .field("id", Schema.INT32_SCHEMA)
+                .field("town", Schema.OPTIONAL_STRING_SCHEMA)
+                .field("Town", Schema.OPTIONAL_STRING_SCHEMA)
+                .build();
+        copy.add("t", null, null, schema, new Struct(schema).put("id", 1).put("town", "Oslo"), null);
+        copy.add("t", null, null, schema, new Struct(schema).put("id", 2).put("Town", "Bern"), null);
+        copy.add(
+                "t",
+                null,
+                null,
+                schema,
+                new Struct(schema).put("id", 3).put("Town", "Bern").put("town", "Oslo"),
+                null);
+
+        assertThatThrownBy(copy::write).hasMessageContaining("'town' and 'Town'");
+        assertThat(rows("select town from t order by id")).containsExactly("Oslo", "Bern");
+    }
+
+    @Test
+    void all_mismatches_are_found_before_the_first_row() {
+        source(SHOP);
+        target("""
+                create table customers (id bigint primary key, email int, region varchar(9) not null);
+                create table orders (id bigint primary key, note varchar(9) not null)""");
+        copy.source.set("table.patterns=customers,orders");
+
+        assertThat(copy.read().check())
+                .filteredOn(line -> !line.startsWith("warning: "))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("'region'", "customers", "give it a default"),
+                        line -> assertThat(line).contains("'note'", "orders"));
+        assertThat(rows("select * from customers")).isEmpty();
+    }
+
+    @Test
+    void a_copy_that_has_run_has_no_mismatch() {
+        source(SHOP + "insert into refunds values (1, 'x')");
+        assertThat(copy.read().check()).isEmpty();
+        copy.write();
+        assertThat(copy.check()).isEmpty();
+    }
+}

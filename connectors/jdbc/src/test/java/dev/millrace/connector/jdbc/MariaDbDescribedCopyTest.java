@@ -1,0 +1,62 @@
+package dev.millrace.connector.jdbc;
+
+import static dev.millrace.connector.jdbc.Copy.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
+import java.math.BigDecimal;
+import java.util.List;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+class MariaDbDescribedCopyTest extends DescribedCopySuite {
+
+    MariaDbDescribedCopyTest() {
+        super(TestDatabase.MARIADB);
+    }
+
+    @Test
+    void the_statement_of_a_copy_equals_that_of_its_source() {
+        source("""
+                create table `a, b` (id smallint unsigned not null auto_increment, name varchar(20) character set latin1 default 'it''s, (so',
+                  rating enum('G', 'NOT NULL') not null default 'G', features set('a', 'b'), made year, flag tinyint(1) default 1, bits bit(3) default b'101',
+                  changed timestamp(3) not null default current_timestamp(3) on update current_timestamp(3), body text, doc json, total int default (1 + 1),
+                  primary key (id), unique key z (name, made), key y (body(10), made), fulltext key x (body), constraint positive check (total > 0))
+                  default charset utf8mb4 collate utf8mb4_unicode_ci;
+                create table child (id int primary key, parent smallint unsigned,
+                  constraint to_parent foreign key (parent) references `a, b` (id) on delete set null on update cascade);
+                insert into `a, b` (id, features, made, body, doc) values (0, 'a,b', 2024, 'x', '{"a": 1}'), (7, null, null, null, null), (9, null, null, null, null);
+                delete from `a, b` where id = 9;
+                insert into child values (1, 7)""");
+        copy.run();
+
+        assertThat(copy.warnings.lines()).isEmpty();
+        for (String query : List.of("show create table `a, b`", "show create table child", "select * from `a, b`")) {
+            assertThat(rows(query)).isEqualTo(texts(copy.from, query));
+        }
+    }
+
+    @Test
+    void a_row_never_overwrites_another_with_the_same_unique_value() {
+        target("create table t (id int primary key, v int unique)");
+        copy.add("t", 1, Schema.INT32_SCHEMA, 7).add("t", 2, Schema.INT32_SCHEMA, 7);
+
+        assertThatThrownBy(copy::write).hasMessageContaining("another row");
+        assertThat(rows("select * from t")).containsExactly("1 7");
+    }
+
+    @Test
+    void long_numbers_of_a_document_and_of_a_decimal_stay() {
+        Schema document = ConnectTypes.builder(LogicalType.JSON).build();
+        copy.add("t", 1, document, "[1]").add("t", 2, document, "[12345678901234567.89]");
+        copy.add("u", 1, Decimal.schema(35), new BigDecimal("0.5").setScale(35)).write();
+
+        assertThat(rows("select v from t order by id")).containsExactly("[1]", "[12345678901234567.89]");
+        assertThat(rows("select v = 0.5 from u")).containsExactly("1");
+    }
+}
