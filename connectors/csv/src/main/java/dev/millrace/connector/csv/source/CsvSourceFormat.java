@@ -109,6 +109,15 @@ public final class CsvSourceFormat implements SourceFormat {
                 .orElse(null);
     }
 
+    @Override
+    public void onEmptyInput() {
+        if (config.findsTypes()) {
+            LOG.warn(
+                    "{} has no rows that show types, so a table for it has columns of text; field.NAME.type chooses other types",
+                    config().inputPath());
+        }
+    }
+
     /** Returns a checksum of the header and the first row. */
     @Override
     public OptionalLong beginning(SourceFile file) {

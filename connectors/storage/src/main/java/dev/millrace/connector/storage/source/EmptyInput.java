@@ -22,13 +22,15 @@ final class EmptyInput {
     static @Nullable SourceRecord record(SourceFormat format, List<Location> files, OffsetStorageReader offsets)
             throws IOException {
         RecordShape shape = offsets.offset(PARTITION) == null ? format.describe(files) : null;
-        return shape == null
-                ? null
-                : new TableDescription(shape.valueSchema(), shape.keyNames())
-                        .toRecord(
-                                PARTITION,
-                                new FilePosition(0, 0, 0, 0, 0, true).toOffset(),
-                                format.config().topic(),
-                                shape.keySchema());
+        if (shape == null) {
+            return null;
+        }
+        format.onEmptyInput();
+        return new TableDescription(shape.valueSchema(), shape.keyNames())
+                .toRecord(
+                        PARTITION,
+                        new FilePosition(0, 0, 0, 0, 0, true).toOffset(),
+                        format.config().topic(),
+                        shape.keySchema());
     }
 }

@@ -40,6 +40,9 @@ public interface SourceFormat {
     @Nullable
     RecordShape describe(List<Location> files) throws IOException;
 
+    /** Notes that the result of {@link #describe} stands for an input without rows. */
+    default void onEmptyInput() {}
+
     /**
      * Returns the rows of a file; null when it ends before its first row.
      *
