@@ -124,6 +124,7 @@ final class ArrowTypes {
         int slot = slot(table, number);
         return slot == 0
                 ? ""
-                : new String(bytes.array(), follow(slot) + Integer.BYTES, bytes.getInt(follow(slot)), UTF_8);
+                : UTF_8.decode(bytes.slice(follow(slot) + Integer.BYTES, bytes.getInt(follow(slot))))
+                        .toString();
     }
 }

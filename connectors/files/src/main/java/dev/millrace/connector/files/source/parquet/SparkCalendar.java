@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Locale;
@@ -88,6 +89,6 @@ final class SparkCalendar {
                         old.get(Calendar.HOUR_OF_DAY),
                         old.get(Calendar.MINUTE),
                         old.get(Calendar.SECOND),
-                        moment.getNano());
+                        moment.get(ChronoField.NANO_OF_SECOND));
     }
 }
