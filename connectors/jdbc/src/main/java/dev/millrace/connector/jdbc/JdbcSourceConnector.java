@@ -4,9 +4,8 @@ import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
-import dev.millrace.connector.jdbc.source.SourceSettings;
+import dev.millrace.connector.jdbc.source.TableDescriptions;
 import dev.millrace.connector.support.Translation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -25,7 +24,7 @@ public class JdbcSourceConnector extends SourceConnector {
     private Map<String, String> properties = Map.of();
 
     public JdbcSourceConnector() {
-        this(Translation.none(SourceSettings.DEFINITION));
+        this(Translation.none(SourceConfig.DEFINITION));
     }
 
     /** Creates a connector that takes the settings of another product's. */
@@ -48,15 +47,9 @@ public class JdbcSourceConnector extends SourceConnector {
         return translation.definition();
     }
 
-    /** Recommends the tables that it has found as the values of {@code table.patterns}. */
     @Override
     public Config validate(Map<String, String> settings) {
-        List<Object> tables = new ArrayList<>();
-        Config result = translation.validate(settings, all -> tables.addAll(DatabaseCheck.run(all)));
-        result.configValues().stream()
-                .filter(value -> value.name().equals(SourceSettings.PATTERNS))
-                .forEach(value -> value.recommendedValues(tables));
-        return result;
+        return translation.validate(settings, DatabaseCheck::run);
     }
 
     @Override
@@ -88,5 +81,10 @@ public class JdbcSourceConnector extends SourceConnector {
     /** Tells Millrace's worker that a key names a row, so that it replays no outdated dead letter. */
     public Function<SourceRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         return SourceRecord::key;
+    }
+
+    /** Tells Millrace's worker the topics and schemas of the records before it starts a task. */
+    public List<SourceRecord> describeTables(Map<String, String> settings) {
+        return TableDescriptions.of(translation.apply(settings));
     }
 }

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.common.config.ConfigValue;
+import java.util.function.Function;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -42,7 +43,7 @@ abstract class AutoModeSuite extends SourceFixture {
         source.set("mode=auto", "pk.mode=auto", "poll.interval.ms=-1");
     }
 
-    private List<String> run(String... settings) {
+    final List<String> run(String... settings) {
         return described(source.set(settings).start().readAll());
     }
 
@@ -93,7 +94,11 @@ abstract class AutoModeSuite extends SourceFixture {
     void copies_each_table_once_with_the_key_that_it_has() {
         assertThat(errors()).isEqualTo("[]");
         assertThat(run()).containsExactly("events 1", "notes null", "notes null", "orders 1", "orders 2");
+        assertThat(warnings.lines()).noneMatch(line -> line.contains("--fresh"));
+
         assertThat(run()).isEmpty();
+        assertThat(warnings.lines())
+                .anyMatch(line -> line.matches("(?i)Not read again.*table \\S*events.*cursor.*--fresh.*"));
     }
 
     @Test
@@ -186,11 +191,78 @@ abstract class AutoModeSuite extends SourceFixture {
     }
 
     @Test
-    void validation_recommends_the_tables_that_it_would_read() {
-        assertThat(new JdbcSourceConnector().validate(source.settings).configValues())
-                .flatExtracting(ConfigValue::recommendedValues)
-                .map(table -> table.toString().toLowerCase(Locale.ROOT))
-                .containsExactlyInAnyOrder("events", "notes", "orders");
+    void describes_each_table_as_its_records_are() {
+        sql("create table stock (shelf int, bin int, primary key (bin, shelf))", "insert into stock values (1, 2)");
+        Function<SourceRecord, List<?>> form =
+                record -> Arrays.asList(record.topic(), record.keySchema(), record.valueSchema(), record.headers());
+
+        List<SourceRecord> described = new JdbcSourceConnector().describeTables(source.settings);
+
+        assertThat(described).hasSize(4).allMatch(table -> table.key() == null && table.value() == null);
+        assertThat(described)
+                .map(form)
+                .hasSameElementsAs(source.start().readAll().stream().map(form).toList());
+    }
+
+    @Test
+    void a_finite_run_reads_rows_ahead_of_the_clock_each_time_if_they_may_be_repeated() {
+        sql(
+                "create table prices (id int primary key, since date)",
+                "insert into prices values (1, '2024-03-01'), (3, '2999-01-01')");
+        assertThat(run("table.patterns=prices", "cursor.column.name=since", "repeat.keyed.rows=true"))
+                .containsExactly("prices 1", "prices 3");
+
+        sql("insert into prices values (2, '2024-03-02')");
+
+        assertThat(run()).containsExactly("prices 2", "prices 3");
+        assertThat(warnings.lines()).noneMatch(line -> line.contains("prices"));
+    }
+
+    @Test
+    void a_finite_run_warns_of_rows_ahead_of_the_clock_that_would_double() {
+        sql("create table prices (since date)", "insert into prices values ('2024-03-01'), ('2999-01-01')");
+
+        assertThat(run("table.patterns=prices", "cursor.column.name=since", "repeat.keyed.rows=true"))
+                .hasSize(1);
+        assertThat(warnings.lines()).anyMatch(line -> line.matches("(?i)Rows of table \\S*prices .* not read yet.*"));
+    }
+
+    @Test
+    void reads_a_table_again_for_a_new_column_only_if_old_rows_have_values() {
+        run("table.patterns=orders", "cursor.column.name=changed", "repeat.keyed.rows=true");
+
+        sql("alter table orders add remark varchar(9)");
+        assertThat(run()).isEmpty();
+
+        sql("alter table orders add tier varchar(9) default 'basic' not null");
+        assertThat(source.start().readAll())
+                .extracting(record -> TestSource.field(record, "tier"))
+                .containsExactly("basic", "basic");
+        assertThat(run()).isEmpty();
+    }
+
+    @Test
+    void a_followed_table_is_read_again_for_a_renamed_column_with_its_next_row() {
+        sql("create table stock (id int primary key, boxes int)", "insert into stock values (1, 7)");
+        source.set("table.patterns=stock", "poll.interval.ms=10", "repeat.keyed.rows=true")
+                .start()
+                .read(1);
+
+        sql("alter table stock rename column boxes to crates", "insert into stock values (2, 8)");
+
+        assertThat(source.read(2))
+                .extracting(record -> ((Number) TestSource.field(record, "crates")).intValue())
+                .containsExactly(7, 8);
+        assertThat(warnings.lines()).anyMatch(line -> line.matches("(?i)The columns \\[boxes] .* are gone.*crates.*"));
+    }
+
+    @Test
+    void warns_of_a_new_column_if_rows_must_not_be_repeated() {
+        run("table.patterns=orders", "cursor.column.name=changed");
+        sql("alter table orders add tier varchar(9) default 'basic' not null");
+
+        assertThat(run()).isEmpty();
+        assertThat(warnings.lines()).anyMatch(line -> line.matches("(?i).*new columns \\[tier].*--fresh.*"));
     }
 
     @Test

@@ -52,7 +52,7 @@ class PostgresSourceTypesTest extends SourceFixture {
                 new Sample("int4range", "'[1,3)'", "[1,3)"),
                 new Sample("int[]", "'{1,NULL}'", Arrays.asList(1, null)),
                 new Sample("int[]", "'{}'", List.of()),
-                new Sample("int[][]", "'{{1},{2}}'", "{{1},{2}}", OTHER_TYPE),
+                new Sample("int[][]", "'{{1},{2}}'", "[[1],[2]]", OTHER_TYPE),
                 new Sample("int[]", "'[0:1]={1,2}'", "[0:1]={1,2}", OTHER_TYPE),
                 new Sample("numeric[]", "'{1,NaN}'", "{1,NaN}", OTHER_TYPE),
                 new Sample("text[]", "array['NULL', null, 'a\"\\,']", Arrays.asList("NULL", null, "a\"\\,")),

@@ -5,12 +5,10 @@ import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
-import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,38 +28,35 @@ public final class DatabaseCheck {
     }
 
     /**
-     * Checks the settings, and returns the names of the tables that the mode {@code auto} would read.
+     * Checks the settings.
      *
      * @throws SettingException for the first mistake
      */
-    public static List<String> run(Map<String, String> settings) {
+    public static void run(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
-        List<String> tables = new ArrayList<>();
         if (config.mode == SourceConfig.Mode.AUTO) {
             new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
-                    .run(
-                            false,
-                            database -> tables.addAll(new DatabaseCheck(config, config.relationsOf(database)).check()));
+                    .run(false, database -> new DatabaseCheck(config, config.relationsOf(database)).check());
         }
-        return tables;
     }
 
-    private List<String> check() {
+    private void check() {
         if (config.query == null) {
-            return checkTables();
+            checkTables();
+        } else {
+            checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
         }
-        checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
-        return List.of();
     }
 
     private ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
         return new ScanPlanner(config, relations.session().dialect(), table, relation);
     }
 
-    private List<String> checkTables() {
+    private void checkTables() {
         Map<QualifiedName, String> all = config.listTables(relations);
         config.tables.requireMatches(all);
-        List<QualifiedName> selected = config.tables.select(all);
+        Inheritance inheritance = new Inheritance(config, relations, all, table -> false);
+        List<QualifiedName> selected = inheritance.tables();
         if (selected.isEmpty() && config.readsOnce()) {
             throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
         }
@@ -71,10 +66,9 @@ public final class DatabaseCheck {
                         || !keyFields().isEmpty()
                         || !requiredColumns().isEmpty())) {
             checkColumns(selected.stream()
-                    .map(table -> planner(table, relations.ofTable(table.name())))
+                    .map(table -> planner(table, inheritance.relationOf(table)))
                     .toList());
         }
-        return selected.stream().map(config.tables::nameOf).toList();
     }
 
     private void checkColumns(List<ScanPlanner> planners) {
@@ -84,7 +78,7 @@ public final class DatabaseCheck {
         for (ScanPlanner planner : planners) {
             planner.plan(Instant.EPOCH);
             requireColumns(planner.relation());
-            planner.relation().columns().stream().map(ResultColumn::name).forEach(columns::add);
+            columns.addAll(planner.relation().columnNames());
             following.add(planner.following());
             hasKeyFields |= planner.hasKeyFields();
         }
@@ -108,7 +102,7 @@ public final class DatabaseCheck {
     }
 
     private void requireColumns(Relation relation) {
-        List<String> names = relation.columns().stream().map(ResultColumn::name).toList();
+        List<String> names = relation.columnNames();
         for (String column : requiredColumns()) {
             if (!names.contains(column)) {
                 throw new SettingException(

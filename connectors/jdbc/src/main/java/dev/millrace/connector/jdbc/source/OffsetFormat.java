@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
@@ -7,6 +9,8 @@ import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
 import dev.millrace.rows.Printable;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +33,7 @@ public final class OffsetFormat {
     private static final String NANOS = "timestamp_nanos";
     private static final String ORDER = "order_by";
     private static final String COMPLETED = "completed_at";
+    private static final String COLUMNS = "columns";
     private static final String SENT = "sent";
     private static final String LAST_PREFIX = "last.";
     private static final String TABLE = "table";
@@ -37,13 +42,18 @@ public final class OffsetFormat {
     private final List<String> fields;
     private final String order;
     private final @Nullable TimestampColumn timestamp;
+    private final @Nullable String columns;
 
     /**
      * Creates the format.
      *
      * @param key the scan's key columns in order, by their fields in an offset
+     * @param columns the table's columns, if offsets are to keep them; else empty
      */
-    OffsetFormat(Map<String, KeyColumn> key, @Nullable TimestampColumn timestamp) {
+    OffsetFormat(Map<String, KeyColumn> key, @Nullable TimestampColumn timestamp, List<String> columns) {
+        this.columns = columns.isEmpty()
+                ? null
+                : columns.stream().map(name -> URLEncoder.encode(name, UTF_8)).collect(Collectors.joining(","));
         this.fields = List.copyOf(key.keySet());
         this.order = key.values().stream().map(KeyColumn::name).collect(Collectors.joining(","));
         this.timestamp = timestamp;
@@ -66,6 +76,11 @@ public final class OffsetFormat {
 
     static Map<String, String> nullTimestampPartition(@Nullable QualifiedName table) {
         return with(partitions(table).get(0), TIMESTAMP, "null");
+    }
+
+    /** Returns the partition of the rows that are read ahead of the table's offset. No task reads its offset. */
+    static Map<String, String> aheadPartition(@Nullable QualifiedName table) {
+        return with(partitions(table).get(0), TIMESTAMP, "ahead");
     }
 
     /** Returns the partition of the record that stands for an empty table. The table's own offset stays free for later rows. */
@@ -98,7 +113,7 @@ public final class OffsetFormat {
         offset.forEach((field, value) -> {
             boolean known = field.startsWith(KEY_PREFIX)
                     || field.startsWith(LAST_PREFIX)
-                    || Set.of(TIMESTAMP, NANOS, INCREMENTING, ORDER, COMPLETED, SENT)
+                    || Set.of(TIMESTAMP, NANOS, INCREMENTING, ORDER, COLUMNS, COMPLETED, SENT)
                             .contains(field);
             if (!known || !(value instanceof String || value instanceof Long || value instanceof Integer)) {
                 throw new ConnectException("offset " + offset + " has a wrong field '" + field
@@ -110,10 +125,16 @@ public final class OffsetFormat {
     Map<String, Object> write(Position position) {
         List<Object> values = position.key().values();
         if (values.size() == 1 && position.completedAtMs() == null) {
-            return Map.of(ORDER, order, fields.get(0), values.get(0)); // The usual offset, made for each row.
+            // The usual offset, made for each row.
+            return columns == null
+                    ? Map.of(ORDER, order, fields.get(0), values.get(0))
+                    : Map.of(ORDER, order, fields.get(0), values.get(0), COLUMNS, columns);
         }
         Map<String, Object> offset = new HashMap<>();
         offset.put(ORDER, order);
+        if (columns != null) {
+            offset.put(COLUMNS, columns);
+        }
         for (int i = 0; i < values.size(); i++) {
             offset.put(fields.get(i), values.get(i));
         }
@@ -137,6 +158,15 @@ public final class OffsetFormat {
     /** Writes the position behind some rows of a table without a key. */
     Map<String, Object> write(RecordDigest sent) {
         return Map.of(ORDER, order, SENT, sent.text());
+    }
+
+    /** Returns the columns that the table had at an offset; none if it does not tell. */
+    static List<String> columns(Map<String, ?> offset) {
+        return offset.get(COLUMNS) instanceof String names
+                ? Stream.of(names.split(",", -1))
+                        .map(name -> URLDecoder.decode(name, UTF_8))
+                        .toList()
+                : List.of();
     }
 
     static RecordDigest sentRows(@Nullable Map<String, ?> offset) {
@@ -173,7 +203,8 @@ public final class OffsetFormat {
     }
 
     private boolean hasAllValues(Map<String, ?> offset) {
-        return offset.keySet().stream().allMatch(field -> field.equals(ORDER) || fields.contains(field));
+        return offset.keySet().stream()
+                .allMatch(field -> field.equals(ORDER) || field.equals(COLUMNS) || fields.contains(field));
     }
 
     private Object number(String field, long number, Map<String, ?> offset) {

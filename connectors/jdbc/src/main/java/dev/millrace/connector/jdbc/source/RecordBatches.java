@@ -26,14 +26,15 @@ final class RecordBatches implements Cursor.Output {
 
     /** @param sent null unless offsets count the rows, which have no key */
     RecordBatches(
-            ScanPlan plan,
+            Map<String, String> partition,
+            OffsetFormat offsets,
             RecordFactory records,
             @Nullable SentRows sent,
             int batchRows,
             Consumer<List<SourceRecord>> batches) {
 
-        this.partition = plan.partitions().get(0);
-        this.offsets = plan.offsetFormat();
+        this.partition = partition;
+        this.offsets = offsets;
         this.records = records;
         this.sent = sent;
         this.batchRows = batchRows;

@@ -1,7 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.KeysetQueries;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
@@ -12,6 +10,7 @@ import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.BulkScan;
 import dev.millrace.connector.jdbc.source.scan.Cursor;
+import dev.millrace.connector.jdbc.source.scan.FinalScan;
 import dev.millrace.connector.jdbc.source.scan.IncrementalScan;
 import dev.millrace.connector.jdbc.source.scan.IncrementingWatermark;
 import dev.millrace.connector.jdbc.source.scan.Position;
@@ -27,7 +26,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -78,9 +79,7 @@ final class ScanFactory {
      *
      * @throws SettingException when the settings don't fit the relation
      */
-    Source open(@Nullable QualifiedName table, TopicNames.Topic topic) {
-        Relation relation =
-                table == null ? relations.ofQuery(requireNonNull(config.query)) : relations.ofTable(table.name());
+    Source open(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
         ScanPlanner planner = new ScanPlanner(config, session.dialect(), table, relation);
         String unreadable = planner.unreadableRows();
         if (unreadable != null
@@ -91,35 +90,28 @@ final class ScanFactory {
                     relation
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
-        // A schema registry would refuse the field of a later column that is NOT NULL.
-        boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
-        boolean enforcesTypes = session.dialect().enforcesTypes();
-        boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
-        RowReader reader = new RowReader(
-                relation.table(),
-                planner.keyColumns(),
-                session.dialect(),
-                config.types,
-                relaxes,
-                readsAsStored,
-                definitions.of(table, topic.name()));
-        boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS);
-        // For other targets, the first row is a better guess than a type that SQLite does not enforce.
-        RecordFactory records = new RecordFactory(
-                topic,
-                planner.recordKey(),
-                defines && (enforcesTypes || readsAsStored) ? reader::declaredSchema : null);
+        RelationRecords records = RelationRecords.of(planner, topic, definitions);
         List<Scan> scans = new ArrayList<>();
         boolean hasOffset = false;
         for (ScanPlan plan : planner.plan(taskStart)) {
             Map<String, ?> offset = offset(plan.partitions());
             hasOffset |= offset != null;
-            scans.add(scan(relation, plan, offset, reader, records));
+            scans.add(scan(planner, plan, offset, records.reader(), records.factory()));
         }
-        Runnable afterFirstRound = defines && table != null && !hasOffset
-                ? () -> defineIfEmpty(table, reader.schemaOf(relation.columns()), records)
+        Runnable afterFirstRound = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && table != null && !hasOffset
+                ? () -> defineIfEmpty(table, records.schema(), records.factory())
                 : () -> {};
         return new Source(relation, topic.name(), planner.following(), scans, afterFirstRound);
+    }
+
+    /** Returns whether a table has an offset. */
+    boolean isBegun(QualifiedName table) {
+        return offset(List.of(
+                        OffsetFormat.partitions(table).get(0),
+                        OffsetFormat.nullTimestampPartition(table),
+                        OffsetFormat.aheadPartition(table),
+                        OffsetFormat.definitionPartition(table)))
+                != null;
     }
 
     private void defineIfEmpty(QualifiedName table, Schema columns, RecordFactory records) {
@@ -130,11 +122,12 @@ final class ScanFactory {
     }
 
     private Scan scan(
-            Relation relation,
+            ScanPlanner planner,
             ScanPlan plan,
             @Nullable Map<String, ?> offset,
             RowReader reader,
             RecordFactory records) {
+        Relation relation = planner.relation();
         KeysetQueries queries = new KeysetQueries(
                 relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
         // Rows that are read again are then upserted, or left out.
@@ -144,11 +137,16 @@ final class ScanFactory {
                 new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions(), !resumesWithoutKey);
         SentRows sent = resumesWithoutKey && !records.hasKeys() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
-        Cursor cursor = new Cursor(
-                rows,
-                start(plan, records.hasKeys(), offset),
-                batchRows,
-                new RecordBatches(plan, records, sent, batchRows, this::send));
+        boolean isFollowed = config.mode == SourceConfig.Mode.AUTO && planner.following() != Following.NOT_AT_ALL;
+        boolean mayRepeat = config.repeatsKeyedRows() && records.hasKeys();
+        OffsetFormat offsets = plan.offsetFormat(isFollowed ? relation.columnNames() : List.of());
+        Position start = offset == null
+                ? Position.after(plan.initial())
+                : ColumnChange.between(OffsetFormat.columns(offset), relation.columnNames())
+                        .resume(position(offsets, records.hasKeys(), offset), plan, queries, relations, mayRepeat);
+        BiFunction<Map<String, String>, Position, Cursor> cursors = (partition, position) -> new Cursor(
+                rows, position, batchRows, new RecordBatches(partition, offsets, records, sent, batchRows, this::send));
+        Cursor cursor = cursors.apply(plan.partitions().get(0), start);
         if (plan.kind() instanceof ScanPlan.Bulk bulk) {
             if (bulk.intervalMs() == Scan.ONCE && cursor.position().completedAtMs() == null) {
                 remaining.expect(records.topic(), relations.estimateRows(relation));
@@ -159,9 +157,17 @@ final class ScanFactory {
         long intervalMs = config.getLong(SourceSettings.POLL_INTERVAL_MS);
         if (plan.kind() instanceof ScanPlan.ByTimestamp byTimestamp) {
             Watermark watermark = new TimestampWatermark(
-                    name, rows, byTimestamp.column(), session::now, config.getLong(SourceSettings.TIMESTAMP_DELAY_MS));
+                    name,
+                    rows,
+                    byTimestamp.column(),
+                    session::now,
+                    config.getLong(SourceSettings.TIMESTAMP_DELAY_MS),
+                    !config.readsOnce());
             // A transaction may write the time of its start long after it, so readers count too.
-            return new IncrementalScan(name, cursor, watermark, () -> barrier(false, 0), intervalMs, clock);
+            Scan settled = new IncrementalScan(name, cursor, watermark, () -> barrier(false, 0), intervalMs, clock);
+            Function<Position, Scan> ahead = position -> new BulkScan(
+                    cursors.apply(OffsetFormat.aheadPartition(planner.table()), position), true, Scan.ONCE, clock);
+            return config.readsOnce() ? new FinalScan(name, settled, cursor, mayRepeat ? ahead : null) : settled;
         }
         Watermark watermark = new IncrementingWatermark(name, rows, ((ScanPlan.Incrementing) plan.kind()).keepsRows());
         int delayMs = config.getInt(SourceSettings.INCREMENTING_DELAY_MS);
@@ -191,18 +197,13 @@ final class ScanFactory {
         return null;
     }
 
-    private Position start(ScanPlan plan, boolean hasKeys, @Nullable Map<String, ?> offset) {
-        if (offset == null) {
-            return Position.after(plan.initial());
-        }
-        if (config.mode == SourceConfig.Mode.AUTO
-                && !hasKeys
-                && !plan.offsetFormat().hasOrderOf(offset)) {
+    private Position position(OffsetFormat offsets, boolean hasKeys, Map<String, ?> offset) {
+        if (config.mode == SourceConfig.Mode.AUTO && !hasKeys && !offsets.hasOrderOf(offset)) {
             throw new ConnectException(
                     "its rows have no key and were read with another cursor, so they would double; restore "
                             + SourceSettings.CURSOR + ", or empty its targets and start again from nothing (--fresh)");
         }
-        return plan.offsetFormat().read(offset);
+        return offsets.read(offset);
     }
 
     private void send(List<SourceRecord> batch) {

@@ -31,7 +31,8 @@ record ScanPlan(
 
     record ByTimestamp(TimestampColumn column) implements Kind {}
 
-    OffsetFormat offsetFormat() {
-        return new OffsetFormat(key, kind instanceof ByTimestamp byTimestamp ? byTimestamp.column() : null);
+    /** @param columns those that offsets keep */
+    OffsetFormat offsetFormat(List<String> columns) {
+        return new OffsetFormat(key, kind instanceof ByTimestamp byTimestamp ? byTimestamp.column() : null, columns);
     }
 }

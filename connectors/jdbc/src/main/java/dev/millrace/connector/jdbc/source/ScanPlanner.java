@@ -188,7 +188,8 @@ record ScanPlanner(
         return new KeyColumn(
                 columns.stream().map(ResultColumn::name).collect(Collectors.joining("|")),
                 dialect.sortableMoment(columns.size() == 1 ? all : "COALESCE(" + all + ")"),
-                type.isDated() ? type.kind() : ValueKind.TIMESTAMP);
+                type.isDated() ? type.kind() : ValueKind.TIMESTAMP,
+                false);
     }
 
     private Map<String, KeyColumn> incrementingKey(ResultColumn column) {
@@ -274,7 +275,7 @@ record ScanPlanner(
     }
 
     private KeyColumn keyColumn(ResultColumn column) {
-        return new KeyColumn(column.name(), sql(column), column.type().kind());
+        return new KeyColumn(column.name(), sql(column), column.type().kind(), !dialect.enforcesTypes());
     }
 
     private String sql(ResultColumn column) {

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -84,8 +85,20 @@ final class ScanScheduler {
             if (discovery.sources().contains(source) && !refused.add(source.name())) {
                 throw new UnreadableException(source.name(), database, e);
             }
+        } catch (AlteredException e) {
+            reopen(source);
         } catch (ConnectException e) {
             throw new ConnectException(source.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void reopen(Source source) {
+        try {
+            discovery.reopen(source);
+        } catch (UnreadableException e) {
+            if (!refused.add(source.name())) {
+                throw e;
+            }
         }
     }
 

@@ -108,6 +108,11 @@ final class Source {
         }
     }
 
+    /** Returns whether no step will follow. */
+    boolean isFinished() {
+        return scans.stream().allMatch(scan -> scan.dueAtMs() == Long.MAX_VALUE);
+    }
+
     boolean isCaughtUp() {
         return scans.stream().allMatch(Scan::isCaughtUp);
     }

@@ -2,7 +2,9 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -37,6 +40,10 @@ final class TableDiscovery {
     /** The query's key is null. */
     private final Map<@Nullable QualifiedName, Source> sources = new LinkedHashMap<>();
 
+    /** Sources that need a new description of their table. */
+    private final Set<Source> outdated = new HashSet<>();
+
+    private Set<QualifiedName> withOwnRowsOnly = Set.of();
     private List<Source> ordered = List.of();
     private volatile String topics = "";
     private boolean started;
@@ -67,16 +74,41 @@ final class TableDiscovery {
         }
         if (config.query == null) {
             refreshTables();
-        } else if (!started) {
-            sources.put(null, open(null, config.topics.ofQuery()));
+        } else if (needsOpening(null)) {
+            String query = config.query;
+            sources.put(null, open(null, () -> relations.ofQuery(query), config.topics.ofQuery()));
         }
+        outdated.clear();
         ordered = Source.parentsFirst(sources.values());
         topics = sources.values().stream().map(Source::topic).collect(Collectors.joining(","));
         if (config.mode == SourceConfig.Mode.AUTO && config.isIncremental() && config.query == null) {
             warnOfUnfollowedTables();
         }
         factory.definitions().report();
+        if (!started && config.mode == SourceConfig.Mode.AUTO && !config.isIncremental()) {
+            warnOfFinishedTables();
+        }
         started = true;
+    }
+
+    /** Replaces the source of an altered table. The new one goes on at its offset. */
+    void reopen(Source source) {
+        outdated.add(source);
+        refresh();
+    }
+
+    private boolean needsOpening(@Nullable QualifiedName table) {
+        return !sources.containsKey(table) || outdated.contains(sources.get(table));
+    }
+
+    /** A task can't tell a second run from a restart, after which a finished copy must not overwrite its targets. */
+    private void warnOfFinishedTables() {
+        List<String> finished =
+                ordered.stream().filter(Source::isFinished).map(Source::name).toList();
+        if (!finished.isEmpty()) {
+            warn("Not read again, since an earlier run has copied all rows: " + listed(finished)
+                    + "; for later changes, set a cursor, or empty the targets and start again from nothing (--fresh)");
+        }
     }
 
     private void warnOfUnfollowedTables() {
@@ -103,14 +135,16 @@ final class TableDiscovery {
                 .toList();
     }
 
-    private static String listed(List<QualifiedName> tables) {
+    private static String listed(List<?> tables) {
         return tables.size() > LISTED_TABLES_MAX
                 ? tables.subList(0, LISTED_TABLES_MAX) + " and more"
                 : tables.toString();
     }
 
     private void refreshTables() {
-        List<QualifiedName> selected = select();
+        Inheritance inheritance = select();
+        List<QualifiedName> selected = inheritance.tables();
+        watch(inheritance);
         Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected, config.tables);
         for (QualifiedName table : List.copyOf(sources.keySet())) {
             if (!topicsOfTables.containsKey(table)) {
@@ -119,16 +153,40 @@ final class TableDiscovery {
         }
         List<KafkaException> refusals = new ArrayList<>();
         for (QualifiedName table : selected) {
-            if (config.owns(table) && !sources.containsKey(table)) {
-                tryOpen(table, topicsOfTables, refusals).ifPresent(source -> onFound(table, source));
+            if (config.owns(table) && needsOpening(table)) {
+                tryOpen(table, inheritance, topicsOfTables, refusals)
+                        .ifPresentOrElse(source -> onFound(table, source), () -> sources.remove(table));
             }
         }
         if (!started
                 && sources.isEmpty()
                 && !refusals.isEmpty()
-                && selected.stream().allMatch(table -> tryOpen(table, topicsOfTables, refusals)
+                && selected.stream().allMatch(table -> tryOpen(table, inheritance, topicsOfTables, refusals)
                         .isEmpty())) {
             throw refusals.get(0);
+        }
+    }
+
+    /** Warns of rows that are out of reach, and notices parents whose children have come or gone. */
+    private void watch(Inheritance inheritance) {
+        List<QualifiedName> own =
+                inheritance.tables().stream().filter(config::owns).toList();
+        Set<TableName> restricted = relations.restricted();
+        for (QualifiedName table : own) {
+            if (restricted.contains(table.name())) {
+                warn("Table " + table
+                        + " has row-level security, so only the rows that its policies show to this user are"
+                        + " read; for all rows, connect as a user with BYPASSRLS");
+            }
+            if (sources.containsKey(table) && inheritance.hasOwnRowsOnly(table) != withOwnRowsOnly.contains(table)) {
+                outdated.add(sources.get(table));
+            }
+        }
+        withOwnRowsOnly = own.stream().filter(inheritance::hasOwnRowsOnly).collect(Collectors.toSet());
+        if (!inheritance.unreadChildren().isEmpty()) {
+            warn("The rows of " + listed(inheritance.unreadChildren())
+                    + " are not read: their parent is read without its"
+                    + " children, since one of those is read too; select all children, or none");
         }
     }
 
@@ -156,13 +214,14 @@ final class TableDiscovery {
         return relations.session().database().contact();
     }
 
-    private List<QualifiedName> select() {
+    private Inheritance select() {
         Map<QualifiedName, String> found = config.listTables(relations);
         if (!started && config.readsOnce()) {
             config.tables.requireMatches(found);
         }
         List<QualifiedName> all = config.tables.candidates(found);
-        List<QualifiedName> selected = config.tables.select(found);
+        Inheritance inheritance = new Inheritance(config, relations, found, factory::isBegun);
+        List<QualifiedName> selected = inheritance.tables();
         factory.definitions().onSearch(found, selected);
         List<String> missing = config.tables.missing(all);
         if (selected.isEmpty()) {
@@ -179,15 +238,18 @@ final class TableDiscovery {
             missing.forEach(name -> warn(
                     "Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
         }
-
-        return selected;
+        return inheritance;
     }
 
     /** A table that the user has not named, and that lacks a column or a right, does not stop the others. The mode auto is for copies, and leaves out none. */
     private Optional<Source> tryOpen(
-            QualifiedName table, Map<QualifiedName, TopicNames.Topic> topicsOfTables, List<KafkaException> refusals) {
+            QualifiedName table,
+            Inheritance inheritance,
+            Map<QualifiedName, TopicNames.Topic> topicsOfTables,
+            List<KafkaException> refusals) {
         try {
-            return Optional.of(open(table, Objects.requireNonNull(topicsOfTables.get(table))));
+            return Optional.of(open(
+                    table, () -> inheritance.relationOf(table), Objects.requireNonNull(topicsOfTables.get(table))));
         } catch (SettingException | UnreadableException e) {
             if (config.tables.isByName() || config.mode == SourceConfig.Mode.AUTO) {
                 throw e;
@@ -198,11 +260,11 @@ final class TableDiscovery {
         }
     }
 
-    private Source open(@Nullable QualifiedName table, TopicNames.Topic topic) {
+    private Source open(@Nullable QualifiedName table, Supplier<Relation> relation, TopicNames.Topic topic) {
         String name = table == null ? "the query" : "table " + table;
         Database database = relations.session().database();
         try {
-            return factory.open(table, topic);
+            return factory.open(table, relation.get(), topic);
         } catch (JdbiException e) {
             throw database.isTransient(e) ? e : new UnreadableException(name, database, e);
         } catch (ConnectException e) {

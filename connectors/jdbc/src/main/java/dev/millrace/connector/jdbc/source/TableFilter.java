@@ -1,9 +1,11 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,9 +21,11 @@ import org.apache.kafka.common.config.AbstractConfig;
 /** Selects tables by the lists in the settings, and deals them out to tasks. Names match in any letter case. */
 final class TableFilter {
 
+    static final String PARTITIONED = "PARTITIONED TABLE";
+
     private static final String SINK_OFFSETS = "MILLRACE_SINK_OFFSETS";
     private static final Set<String> ALL_TYPES =
-            Set.of("TABLE", "PARTITIONED TABLE", "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW");
+            Set.of("TABLE", PARTITIONED, "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW", Relations.SHADOW);
 
     private final List<String> named;
     private final List<String> patterns;
@@ -29,7 +33,7 @@ final class TableFilter {
     private final List<Pattern> excluded;
     private final Set<String> types;
 
-    TableFilter(AbstractConfig settings) {
+    TableFilter(AbstractConfig settings, boolean copies) {
         named = settings.getList(SourceSettings.WHITELIST);
         patterns = settings.getList(SourceSettings.PATTERNS);
         List<Pattern> listed = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
@@ -46,7 +50,10 @@ final class TableFilter {
         }
         types = settings.getList(SourceSettings.TABLE_TYPES).stream()
                 .map(type -> type.toUpperCase(Locale.ROOT))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (copies && !settings.originals().containsKey(SourceSettings.TABLE_TYPES)) {
+            types.add(PARTITIONED);
+        }
     }
 
     private static List<Pattern> patterns(AbstractConfig settings, String names, String expressions) {
@@ -100,8 +107,12 @@ final class TableFilter {
         boolean isNamed = names(table);
         return (isNamed ? ALL_TYPES : types).contains(type)
                 && (included.isEmpty() || included.stream().anyMatch(table::matches))
-                && excluded.stream().noneMatch(table::matches)
+                && !excludes(table)
                 && (isNamed || !table.name().table().equalsIgnoreCase(SINK_OFFSETS));
+    }
+
+    boolean excludes(QualifiedName table) {
+        return excluded.stream().anyMatch(table::matches);
     }
 
     /** Returns whether the settings spell out the name of a table that they select. */

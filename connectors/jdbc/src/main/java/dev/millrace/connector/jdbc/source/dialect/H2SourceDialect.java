@@ -5,6 +5,7 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.LocalDateTime;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,8 +29,7 @@ final class H2SourceDialect implements SourceDialect {
     public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
         String name = SIZE.matcher(columns.getColumnTypeName(column)).replaceAll("");
         if (name.endsWith(ARRAY)) {
-            return ResultType.of(kind(name.substring(0, name.length() - ARRAY.length())))
-                    .asArray();
+            return ResultType.of(kind(name.replace(ARRAY, ""))).asArray();
         }
         if (name.equals("FLOAT") && columns.getColumnClassName(column).equals(Float.class.getName())) {
             return ResultType.of(ValueKind.FLOAT32);
@@ -92,6 +92,12 @@ final class H2SourceDialect implements SourceDialect {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET LAZY_QUERY_EXECUTION " + (needsTransaction(isolation) ? 1 : 0));
         }
+    }
+
+    /** H2 converts the text to the column's type, and refuses a time of day. */
+    @Override
+    public String day(LocalDateTime time) {
+        return time.toLocalDate().toString();
     }
 
     @Override

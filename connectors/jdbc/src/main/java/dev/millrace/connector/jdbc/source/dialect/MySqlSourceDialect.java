@@ -66,6 +66,14 @@ final class MySqlSourceDialect implements SourceDialect {
         };
     }
 
+    /** A BOOLEAN is a TINYINT(1), which may be unsigned. */
+    @Override
+    public @Nullable Survey survey(String expression, ResultType type, String declaration) {
+        return type.kind() == ValueKind.BOOLEAN && !declaration.startsWith("BIT")
+                ? Survey.ofBoolean(expression + " NOT IN (0, 1)", ValueKind.INT16)
+                : null;
+    }
+
     /**
      * The server writes a FLOAT with six digits, and a DOUBLE with all. The drivers turn a timestamp with the day 0 into another
      * day, and pass local times through the JVM's zone, which lacks an hour each spring.

@@ -164,10 +164,32 @@ final class PostgresSourceDialect implements SourceDialect {
         return "SELECT 'the server is a standby; connect to the primary' WHERE pg_is_in_recovery()";
     }
 
-    /** A table that was never analyzed has only the figure of the activity statistics. */
+    /** A table that was never analyzed has only the figure of the activity statistics. A partitioned table has none. */
     @Override
     public String rowEstimateQuery() {
-        return "SELECT GREATEST(c.reltuples::bigint, pg_stat_get_live_tuples(c.oid)) FROM pg_class c"
-                + " JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = ? AND c.relname = ? AND c.relkind IN ('r', 'm')";
+        return """
+                WITH RECURSIVE parts AS (
+                  SELECT c.oid, c.relkind, c.reltuples FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                  WHERE n.nspname = ? AND c.relname = ?
+                  UNION ALL
+                  SELECT c.oid, c.relkind, c.reltuples FROM parts p
+                  JOIN pg_inherits i ON i.inhparent = p.oid AND p.relkind = 'p' JOIN pg_class c ON c.oid = i.inhrelid)
+                SELECT CAST(sum(GREATEST(reltuples::bigint, pg_stat_get_live_tuples(oid))) AS bigint) FROM parts
+                WHERE relkind IN ('r', 'm') HAVING count(*) > 0""";
+    }
+
+    @Override
+    public String restrictedTablesQuery() {
+        return "SELECT n.nspname, c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                + " WHERE c.relrowsecurity AND row_security_active(c.oid)";
+    }
+
+    @Override
+    public String childTablesQuery() {
+        return """
+                SELECT cn.nspname, c.relname, pn.nspname, p.relname FROM pg_inherits i
+                JOIN pg_class c ON c.oid = i.inhrelid JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                JOIN pg_class p ON p.oid = i.inhparent JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                WHERE p.relkind IN ('r', 'p', 'f') AND c.relpersistence <> 't'""";
     }
 }

@@ -26,6 +26,9 @@ public record ResultType(ValueKind kind, int precision, int scale, boolean array
 
     /** Returns a type that holds a single value. */
     public static ResultType holding(Object value) {
+        if (value instanceof Matrix) {
+            return of(ValueKind.JSON);
+        }
         return value instanceof BigDecimal decimal
                 ? new ResultType(ValueKind.DECIMAL, 0, Math.max(UNDECLARED_SCALE, decimal.scale()), false)
                 : of(ValueKind.of(value));

@@ -73,7 +73,7 @@ public interface SourceDialect {
         return text == null ? null : LooseValues.decimal(text);
     }
 
-    /** Returns a list; or the database's text for an array with several dimensions or with an element of another type. */
+    /** Returns a list; a {@link Matrix} for several dimensions; or the database's text if an element has another type. */
     default @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
         Array array = row.getArray(column);
         if (array == null) {
@@ -81,19 +81,27 @@ public interface SourceDialect {
         }
         int valueColumn = 2;
         try (ResultSet elements = array.getResultSet()) {
-            if (elements.getMetaData().getColumnType(valueColumn) == Types.ARRAY) {
-                return row.getString(column);
-            }
+            boolean isNested = elements.getMetaData().getColumnType(valueColumn) == Types.ARRAY;
             List<@Nullable Object> list = new ArrayList<>();
             while (elements.next()) {
-                Object element = read(elements, valueColumn, type.kind());
-                if (element != null && !type.holds(element)) {
+                Object element =
+                        isNested ? readArray(elements, valueColumn, type) : read(elements, valueColumn, type.kind());
+                if (element != null && (isNested ? element instanceof String : !type.holds(element))) {
                     return row.getString(column);
                 }
-                list.add(element);
+                list.add(element instanceof Matrix inner ? inner.rows() : element);
             }
-            return list;
+            return isNested ? new Matrix(list) : list;
         }
+    }
+
+    /**
+     * Returns the survey of a table's column; null if its type holds all its values.
+     *
+     * @param declaration the type in the catalog
+     */
+    default @Nullable Survey survey(String expression, ResultType type, String declaration) {
+        return null;
     }
 
     /** Returns SQL that selects a column in the form that {@link #read} needs. Not for {@link Transfer#IN_PROCESS}. */
@@ -129,6 +137,21 @@ public interface SourceDialect {
         return null;
     }
 
+    /** Returns a query for schema and name of the tables in which the database keeps its own indexes, or null. */
+    default @Nullable String shadowTablesQuery() {
+        return null;
+    }
+
+    /** Returns a query for schema and name of the tables of which policies hide rows from this user, or null. */
+    default @Nullable String restrictedTablesQuery() {
+        return null;
+    }
+
+    /** Returns a query for schema and name of each partition or inheriting table, and then of its parent; or null. */
+    default @Nullable String childTablesQuery() {
+        return null;
+    }
+
     /** Returns whether counting a table's rows takes a small part of the time to read them. */
     default boolean countsQuickly() {
         return false;
@@ -157,6 +180,11 @@ public interface SourceDialect {
     /** Returns a local time as text to compare with a {@link #sortableMoment}. */
     default String moment(LocalDateTime time) {
         return TIMESTAMP.format(time);
+    }
+
+    /** Returns a local time as text to compare with a {@link #sortableMoment} of dates. */
+    default String day(LocalDateTime time) {
+        return moment(time);
     }
 
     /** Returns an instant as text to compare with a column that holds instants. */

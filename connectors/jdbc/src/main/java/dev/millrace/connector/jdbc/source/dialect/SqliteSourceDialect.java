@@ -10,6 +10,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads SQLite, where any column may hold any value. A moment is text, a Julian day, or seconds or milliseconds since 1970. */
+/**
+ * Reads SQLite, where any column may hold any value. A moment is text, a Julian day, seconds or milliseconds since 1970, or
+ * digits such as 20240301 and 20240301101500.
+ */
 final class SqliteSourceDialect implements SourceDialect {
 
     /** As seconds this is the year 5138, as milliseconds 1973. */
@@ -29,6 +35,14 @@ final class SqliteSourceDialect implements SourceDialect {
     private static final double MILLIS_MAX = 253_402_300_799_999.0;
     private static final double JULIAN_DAY_MAX = 5_373_484.5;
     private static final double JULIAN_DAY_OF_1970 = 2_440_587.5;
+
+    /** Days as digits. As seconds they are within August 1970; with a time and as milliseconds, after the year 2500. */
+    private static final long DAY_MIN = 1900_01_01;
+
+    private static final long DAY_MAX = 2099_12_31;
+    private static final long TIMES_PER_DAY = 1_00_00_00;
+    private static final DateTimeFormatter DIGITS =
+            DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withResolverStyle(ResolverStyle.STRICT);
     private static final DateTimeFormatter SORTABLE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
@@ -57,6 +71,27 @@ final class SqliteSourceDialect implements SourceDialect {
         return kind == ValueKind.DECIMAL
                 ? ResultType.of(kind, columns.getPrecision(column), columns.getScale(column))
                 : ResultType.of(kind);
+    }
+
+    @Override
+    public @Nullable Survey survey(String expression, ResultType type, String declaration) {
+        if (type.kind() == ValueKind.BOOLEAN) {
+            return Survey.ofBoolean(
+                    "typeof(" + expression + ") = 'integer' AND " + expression + " NOT IN (0, 1)", ValueKind.INT64);
+        }
+        return declaration.isEmpty()
+                ? new Survey("group_concat(DISTINCT typeof(" + expression + "))", SqliteSourceDialect::widest)
+                : null;
+    }
+
+    private static @Nullable ResultType widest(String stored) {
+        if (stored.contains("text") || stored.contains("blob")) {
+            return ResultType.of(stored.contains("text") ? ValueKind.TEXT : ValueKind.BYTES);
+        }
+        if (stored.contains("real")) {
+            return ResultType.of(stored.contains("integer") ? ValueKind.DECIMAL : ValueKind.FLOAT64);
+        }
+        return stored.contains("integer") ? ResultType.of(ValueKind.INT64) : null;
     }
 
     @Override
@@ -89,8 +124,27 @@ final class SqliteSourceDialect implements SourceDialect {
         return kind == ValueKind.TIMESTAMP && moment instanceof LocalDate date ? date.atStartOfDay() : moment;
     }
 
+    /** Returns the date or local time that a number spells, or null. */
+    private static @Nullable Temporal spelled(long number) {
+        boolean isDay = number <= DAY_MAX;
+        long day = isDay ? number : number / TIMES_PER_DAY;
+        if (day < DAY_MIN || day > DAY_MAX) {
+            return null;
+        }
+        try {
+            LocalDateTime time = LocalDateTime.parse(Long.toString(isDay ? number * TIMES_PER_DAY : number), DIGITS);
+            return isDay ? time.toLocalDate() : time;
+        } catch (DateTimeParseException e) {
+            return null;
+        }
+    }
+
     /** Returns a number unchanged if SQLite has no date for it. */
     private static Object timestamp(Number number) {
+        Temporal spelled = number instanceof Long whole ? spelled(whole) : null;
+        if (spelled != null) {
+            return spelled;
+        }
         double value = number.doubleValue();
         if (number instanceof Double && value >= 0 && value < JULIAN_DAY_MAX) {
             long millis = Math.round((value - JULIAN_DAY_OF_1970) * TimeUnit.DAYS.toMillis(1));
@@ -131,8 +185,15 @@ final class SqliteSourceDialect implements SourceDialect {
 
     @Override
     public String sortableMoment(String expression) {
-        return "strftime('%Y-%m-%d %H:%M:%f', CASE WHEN abs(" + expression + ") > " + SECONDS_MAX + " THEN "
-                + expression + " / 1000.0 ELSE " + expression + " END, 'auto')";
+        String day = "printf('%d-%02d-%02d', @ / 10000, @ / 100 % 100, @ % 100)";
+        String time = "printf(' %02d:%02d:%02d', @ / 10000 % 100, @ / 100 % 100, @ % 100)";
+        String dayOfTime = "(@ / " + TIMES_PER_DAY + ")";
+        String isDay = " BETWEEN " + DAY_MIN + " AND " + DAY_MAX + " AND typeof(@) = 'integer'";
+        return ("strftime('%Y-%m-%d %H:%M:%f', CASE WHEN @" + isDay + " THEN " + day
+                        + " WHEN abs(@) <= " + SECONDS_MAX + " THEN @"
+                        + " WHEN " + dayOfTime + isDay + " THEN " + day.replace("@", dayOfTime) + " || " + time
+                        + " ELSE @ / 1000.0 END, 'auto')")
+                .replace("@", expression);
     }
 
     @Override
@@ -153,6 +214,11 @@ final class SqliteSourceDialect implements SourceDialect {
     @Override
     public @Nullable String hiddenTransactionsQuery() {
         return null;
+    }
+
+    @Override
+    public String shadowTablesQuery() {
+        return "SELECT NULL, name FROM pragma_table_list WHERE type = 'shadow' AND schema = 'main'";
     }
 
     @Override

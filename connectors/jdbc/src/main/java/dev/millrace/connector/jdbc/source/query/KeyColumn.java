@@ -16,8 +16,16 @@ import org.apache.kafka.connect.errors.ConnectException;
  *
  * @param name for messages and offsets
  * @param expression its SQL
+ * @param mixesTypes whether the column may hold values of any type, which sort by their type first
  */
-public record KeyColumn(String name, String expression, ValueKind kind) {
+public record KeyColumn(String name, String expression, ValueKind kind, boolean mixesTypes) {
+
+    /** These begin the text of a value whose type is not that of its column. */
+    private static final String MARK = "stored ";
+
+    private static final String TEXT = MARK + "text:";
+    private static final String BYTES = MARK + "bytes:";
+    private static final String FLOAT = MARK + "float:";
 
     /** Returns whether values of the type compare as equal after their way through text. */
     public static boolean supports(ResultType type) {
@@ -28,7 +36,7 @@ public record KeyColumn(String name, String expression, ValueKind kind) {
     }
 
     String selected(SourceDialect dialect) {
-        return isNumber() || kind == ValueKind.BYTES ? expression : dialect.asText(expression);
+        return mixesTypes || isNumber() || kind == ValueKind.BYTES ? expression : dialect.asText(expression);
     }
 
     Object read(ResultSet row, int column) throws SQLException {
@@ -39,6 +47,9 @@ public record KeyColumn(String name, String expression, ValueKind kind) {
         }
         if (value instanceof Long || value instanceof Integer) {
             return ((Number) value).longValue();
+        }
+        if (mixesTypes) {
+            return marked(value);
         }
         if (kind == ValueKind.BYTES) {
             return HexFormat.of().formatHex(row.getBytes(column));
@@ -53,8 +64,32 @@ public record KeyColumn(String name, String expression, ValueKind kind) {
                 : number.toPlainString();
     }
 
+    private String marked(Object value) {
+        if (value instanceof byte[] bytes) {
+            return (kind == ValueKind.BYTES ? "" : BYTES) + HexFormat.of().formatHex(bytes);
+        }
+        if (value instanceof String text) {
+            return isNumber() || kind == ValueKind.BYTES || text.startsWith(MARK) ? TEXT + text : text;
+        }
+        return FLOAT + value;
+    }
+
     /** Returns the statement's parameter for a value of a key. */
     Object parameter(Object value) {
+        if (mixesTypes) {
+            if (!(value instanceof String text)) {
+                return value;
+            }
+            if (text.startsWith(TEXT)) {
+                return text.substring(TEXT.length());
+            }
+            if (text.startsWith(BYTES)) {
+                return HexFormat.of().parseHex(text.substring(BYTES.length()));
+            }
+            if (text.startsWith(FLOAT)) {
+                return Double.valueOf(text.substring(FLOAT.length()));
+            }
+        }
         if (isNumber()) {
             return value instanceof String text ? number(text) : value;
         }

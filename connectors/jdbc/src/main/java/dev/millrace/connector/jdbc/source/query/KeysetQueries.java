@@ -41,6 +41,10 @@ public record KeysetQueries(Relation relation, @Nullable String filter, List<Key
         return select(keyValues(), conditions(range)).plus(orderBy(" DESC", 1));
     }
 
+    Sql any(Range range) {
+        return select(List.of("1"), conditions(range)).plus(" LIMIT 1");
+    }
+
     Sql count(Range range) {
         return select(List.of("COUNT(*)"), conditions(range));
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A table, a view or a user's query.
  *
  * @param table null for a query
- * @param sql the quoted name, or the query
+ * @param sql the quoted name, with ONLY if the rows of its children are left out; or the query
  * @param primaryKey its columns in order; empty if there is none
  * @param enums columns that sort by position and may compare as text, and so can't divide rows into pages
  * @param parents the tables that its foreign keys refer to
@@ -27,6 +27,7 @@ public record Relation(
         @Nullable TableName table,
         String sql,
         List<ResultColumn> columns,
+        Projection projection,
         List<String> primaryKey,
         Set<String> enums,
         Set<TableName> parents,
@@ -50,7 +51,7 @@ public record Relation(
      * @throws SettingException when there is none
      */
     public ResultColumn column(String name, String setting) {
-        List<String> names = columns.stream().map(ResultColumn::name).toList();
+        List<String> names = columnNames();
         String found = Catalog.match(name, names);
         if (found == null) {
             found = Catalog.match(unqualified(name), names);
@@ -62,9 +63,13 @@ public record Relation(
         return columns.get(names.indexOf(found));
     }
 
+    public List<String> columnNames() {
+        return columns.stream().map(ResultColumn::name).toList();
+    }
+
     /** Returns whether it has these columns, in any letter case. */
     public boolean has(List<String> names) {
-        List<String> own = columns.stream().map(ResultColumn::name).toList();
+        List<String> own = columnNames();
         return names.stream().allMatch(name -> Catalog.match(name, own) != null);
     }
 
@@ -83,7 +88,11 @@ public record Relation(
                 .filter(column -> !column.optional())
                 .map(ResultColumn::name)
                 .collect(Collectors.toSet());
-        return ResultColumn.of(result, count, required, dialect);
+        return projection.widened(ResultColumn.of(result, count, required, dialect));
+    }
+
+    public Relation withoutKey() {
+        return new Relation(table, sql, columns, projection, List.of(), enums, parents, rowId);
     }
 
     @Override

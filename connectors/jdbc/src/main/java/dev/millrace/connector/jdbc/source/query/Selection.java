@@ -23,12 +23,19 @@ import java.util.stream.Stream;
  *   <li>Otherwise, a row beyond the width has null in the measured columns, and needs a {@linkplain #widened wider} selection.
  * </ul>
  *
+ * @param list selects all columns as they are
  * @param measured the columns that count towards a row's size
  * @param widthBytes the size of the measured columns for which a row of a fetch has room
  * @param pads whether to use padding where the database has it
  */
 record Selection(
-        List<Column> columns, Set<Column> measured, Transfer transfer, long widthBytes, long fetchBytes, boolean pads) {
+        String list,
+        List<Column> columns,
+        Set<Column> measured,
+        Transfer transfer,
+        long widthBytes,
+        long fetchBytes,
+        boolean pads) {
 
     private static final int PADDING_BYTES = 1 << 10;
     private static final int BATCHED_ROW_BYTES = 16 << 10;
@@ -38,7 +45,7 @@ record Selection(
     /** @param sql selects the value in the form that the dialect reads */
     record Column(ResultColumn described, String sql, ColumnSize size) {}
 
-    static Selection of(List<Column> columns, Transfer transfer, long fetchBytes) {
+    static Selection of(String list, List<Column> columns, Transfer transfer, long fetchBytes) {
         long widthBytes =
                 switch (transfer) {
                     case IN_PROCESS, STREAM -> fetchBytes;
@@ -52,7 +59,7 @@ record Selection(
         while (!measured.isEmpty() && measured.get(0).size().bytesMax() <= roomBytes) {
             roomBytes -= measured.remove(0).size().bytesMax();
         }
-        return new Selection(columns, Set.copyOf(measured), transfer, widthBytes, fetchBytes, true);
+        return new Selection(list, columns, Set.copyOf(measured), transfer, widthBytes, fetchBytes, true);
     }
 
     /** Returns whether wide rows lack their values. */
@@ -66,11 +73,11 @@ record Selection(
 
     /** Returns the selection that leaves out the rows which would be padded. */
     Selection unpadded() {
-        return new Selection(columns, measured, transfer, widthBytes, fetchBytes, false);
+        return new Selection(list, columns, measured, transfer, widthBytes, fetchBytes, false);
     }
 
     Selection widened(long rowBytes) {
-        return new Selection(columns, measured, transfer, Math.max(widthBytes, rowBytes), fetchBytes, pads);
+        return new Selection(list, columns, measured, transfer, Math.max(widthBytes, rowBytes), fetchBytes, pads);
     }
 
     /** Returns the limit that the columns' types set for a row. */
@@ -128,7 +135,7 @@ record Selection(
 
     private Sql narrow(List<String> keys, String size) {
         return select(
-                transfer == Transfer.IN_PROCESS ? Stream.of(Relation.ALIAS + ".*") : values(size + " <= " + widthBytes),
+                transfer == Transfer.IN_PROCESS ? Stream.of(list) : values(size + " <= " + widthBytes),
                 keys.stream(),
                 measured.isEmpty() ? Stream.of() : Stream.of(onlyIf(size + " > " + widthBytes, size)));
     }

@@ -72,7 +72,8 @@ public final class Session {
         return list(dialect.hiddenTransactionsQuery(), row -> row.getString(1));
     }
 
-    private <T> List<T> list(@Nullable String sql, ResultReader<T> row) {
+    /** Returns a value for each row of a query; none for null. */
+    <T> List<T> list(@Nullable String sql, ResultReader<T> row) {
         return sql == null ? List.of() : query(Sql.of(sql), each(row));
     }
 

@@ -6,6 +6,8 @@ enum Loss {
     OFFSET("has times with an offset, which its field moves to UTC", Loss.EXACT_TIMES),
     INFINITY("has infinities, which its field turns into the years 1 and 9999", Loss.EXACT_TIMES),
     ZERO_DATE("has the date 0000-00-00, which its field turns into null", Loss.EXACT_TIMES),
+    ZERO_DATE_IN_TARGET(
+            "has the date 0000-00-00, which arrives as null", "correct it in the source if its targets need a date"),
     SKIPPED_TIME(
             "has times that the clocks of db.timezone skip, which its field moves forward",
             "correct db.timezone, or " + Loss.EXACT_TIMES),

@@ -1,10 +1,16 @@
 package dev.millrace.connector.jdbc.source.row;
 
+import dev.millrace.connector.jdbc.source.dialect.Matrix;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,6 +24,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +38,7 @@ public final class RowReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(RowReader.class);
     private static final int SHAPES_MAX = 64;
+    private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
 
     private record Slot(ResultColumn column, TypeMapping mapping) {}
 
@@ -51,6 +59,7 @@ public final class RowReader {
     private final Map<List<Slot>, Shape> shapes = new HashMap<>();
 
     private final Set<Warning> warnings = new HashSet<>();
+    private final Set<String> nulled = new HashSet<>();
     private Shape declared =
             new Shape(List.of(), List.of(), List.of(), SchemaBuilder.struct().build());
 
@@ -107,7 +116,7 @@ public final class RowReader {
 
     private boolean mayBecomeNull(ResultColumn column) {
         boolean turnsZeroIntoNull = dialect.hasZeroDates() && column.type().isDated() && !mapping.keepsTimes();
-        return (relaxes || turnsZeroIntoNull) && !keyColumns.contains(column.name());
+        return (relaxes || turnsZeroIntoNull || nulled.contains(column.name())) && !keyColumns.contains(column.name());
     }
 
     /** Reads the current row. */
@@ -120,6 +129,7 @@ public final class RowReader {
             if (!holds(column, value)) {
                 warn(column, null);
                 column = column.holding(value);
+                value = value instanceof Matrix matrix ? document(matrix, column) : value;
                 shape = replace(shape, i, new Slot(column, mapping));
             }
             Object converted = shape.types().get(i).convert(value);
@@ -127,6 +137,12 @@ public final class RowReader {
                 warn(column, inexact.loss());
                 if (inexact.loss() != null && !keyColumns.contains(column.name())) {
                     converted = inexact.nearest();
+                    if (converted == null && !column.optional()) {
+                        // The field stays optional, since each change of a schema may begin a new file.
+                        nulled.add(column.name());
+                        declared = replace(declared, i, new Slot(column.holding(null), mapping));
+                        shape = replace(shape, i, new Slot(column.holding(null), mapping));
+                    }
                 } else {
                     shape = replace(shape, i, new Slot(column, mapping.exact()));
                     converted = shape.types().get(i).convert(value);
@@ -152,6 +168,24 @@ public final class RowReader {
         return readsAsStored
                 ? StoredValues.read(dialect, row, column, type.kind())
                 : dialect.read(row, column, type.kind());
+    }
+
+    private static String document(Matrix matrix, ResultColumn column) {
+        try {
+            return JSON.text(null, withInfinitiesAsText(matrix.rows()));
+        } catch (ValueException e) {
+            throw new ConnectException("column " + Printable.line(column.name()) + " " + e.getMessage(), e);
+        }
+    }
+
+    private static @Nullable Object withInfinitiesAsText(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(RowReader::withInfinitiesAsText).toList();
+        }
+        if (value instanceof SpecialDate) {
+            return value == SpecialDate.INFINITY ? Times.INFINITY : Times.NEGATIVE_INFINITY;
+        }
+        return value;
     }
 
     private boolean holds(ResultColumn column, @Nullable Object value) {

@@ -32,11 +32,17 @@ public enum TimestampGranularity {
     /** Changes no date or time, and so also sets the types of times of day. */
     EXACT,
     /** The same, and timestamps without a zone stay local. */
-    EXACT_LOCAL;
+    EXACT_LOCAL,
+    /** The same, but MySQL's zero dates are null, for targets whose dates can't hold them. */
+    EXACT_LOCAL_ZERO_NULL;
 
     static final int MILLIS = 3;
     private static final int MICROS = 6;
     private static final int NANOS = 9;
+
+    boolean keepsLocalTimes() {
+        return this == EXACT_LOCAL || this == EXACT_LOCAL_ZERO_NULL;
+    }
 
     /** Returns a type that converts instants. Debezium's names let sinks know the fields as moments. */
     FieldType fieldType(ZoneId zone) {
@@ -50,7 +56,7 @@ public enum TimestampGranularity {
             case NANOS_ISO_DATETIME_STRING -> iso(NANOS);
             case MICROS_LOCAL_DATETIME_STRING -> local(MICROS, zone);
             case NANOS_LOCAL_DATETIME_STRING -> local(NANOS, zone);
-            case EXACT, EXACT_LOCAL -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
+            case EXACT, EXACT_LOCAL, EXACT_LOCAL_ZERO_NULL -> FieldType.exact(LogicalType.ZONED_TIMESTAMP);
         };
     }
 

@@ -47,13 +47,13 @@ public record TypeMapping(
     TypeMapping exact() {
         return new TypeMapping(
                 numeric == NumericMapping.EXACT ? numeric : NumericMapping.NONE,
-                keepsTimes() ? granularity : TimestampGranularity.EXACT,
+                granularity.keepsLocalTimes() ? TimestampGranularity.EXACT_LOCAL : TimestampGranularity.EXACT,
                 zone,
-                granularity == TimestampGranularity.EXACT_LOCAL);
+                granularity.keepsLocalTimes());
     }
 
     boolean keepsTimes() {
-        return granularity == TimestampGranularity.EXACT || granularity == TimestampGranularity.EXACT_LOCAL;
+        return granularity == TimestampGranularity.EXACT || granularity.keepsLocalTimes();
     }
 
     FieldType fieldType(ResultType column) {
@@ -83,7 +83,7 @@ public record TypeMapping(
                                 ? FieldType.exact(LogicalType.ZONED_TIME)
                                 : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
                     case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
-                        if (granularity == TimestampGranularity.EXACT_LOCAL && column.kind() == ValueKind.TIMESTAMP) {
+                        if (granularity.keepsLocalTimes() && column.kind() == ValueKind.TIMESTAMP) {
                             FieldType local = FieldType.exact(LogicalType.ISO_TIMESTAMP);
                             yield new FieldType(local.schema(), value -> localTimestamp(value, local.conversion()));
                         }
@@ -156,7 +156,10 @@ public record TypeMapping(
         return switch (special) {
             case INFINITY -> changed(ofInstant.apply(LAST), Loss.INFINITY);
             case NEGATIVE_INFINITY -> changed(ofInstant.apply(FIRST), Loss.INFINITY);
-            case ZERO -> changed(null, Loss.ZERO_DATE);
+            case ZERO ->
+                granularity == TimestampGranularity.EXACT_LOCAL_ZERO_NULL
+                        ? new Inexact(null, Loss.ZERO_DATE_IN_TARGET)
+                        : changed(null, Loss.ZERO_DATE);
         };
     }
 

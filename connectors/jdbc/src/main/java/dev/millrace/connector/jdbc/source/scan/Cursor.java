@@ -49,6 +49,10 @@ public final class Cursor {
         return position;
     }
 
+    boolean hasLaterRows() {
+        return rows.lastKey(Range.from(position.key())) != null;
+    }
+
     /** Reads a page of a range to which no statement will add rows. Stops before a row that is not committed yet. */
     Progress readSettled(Range range) {
         Page written = rows.showsUncommitted() ? rows.writtenKeys(range, pageRows + 1) : null;

@@ -18,7 +18,11 @@ public record TimestampColumn(ValueKind kind, ZoneId zone, SourceDialect dialect
     public String valueAt(Instant instant) {
         return kind == ValueKind.TIMESTAMP_WITH_ZONE
                 ? dialect.moment(instant)
-                : dialect.moment(LocalDateTime.ofInstant(instant, zone));
+                : text(LocalDateTime.ofInstant(instant, zone));
+    }
+
+    private String text(LocalDateTime time) {
+        return kind == ValueKind.DATE ? dialect.day(time) : dialect.moment(time);
     }
 
     /** Returns the lowest value that a row can get at or after the instant. Columns cut off fractions, and local time goes back in autumn. */
@@ -32,6 +36,6 @@ public record TimestampColumn(ValueKind kind, ZoneId zone, SourceDialect dialect
         if (next != null && next.getDateTimeAfter().isBefore(local)) {
             local = next.getDateTimeAfter();
         }
-        return dialect.moment(kind == ValueKind.DATE ? local.truncatedTo(ChronoUnit.DAYS) : local);
+        return text(kind == ValueKind.DATE ? local.truncatedTo(ChronoUnit.DAYS) : local);
     }
 }

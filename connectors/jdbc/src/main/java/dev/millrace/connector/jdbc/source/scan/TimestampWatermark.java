@@ -20,10 +20,17 @@ public final class TimestampWatermark implements Watermark {
     private final TimestampColumn column;
     private final InstantSource databaseClock;
     private final long delayMs;
-    private Instant futureCheckAt = Instant.MIN;
+    private Instant futureCheckAt;
 
+    /** @param waitsForFuture whether the scan goes on, so that a warning should name rows that it will wait for long */
     public TimestampWatermark(
-            String name, SortedRows rows, TimestampColumn column, InstantSource databaseClock, long delayMs) {
+            String name,
+            SortedRows rows,
+            TimestampColumn column,
+            InstantSource databaseClock,
+            long delayMs,
+            boolean waitsForFuture) {
+        this.futureCheckAt = waitsForFuture ? Instant.MIN : Instant.MAX;
         this.name = name;
         this.rows = rows;
         this.column = column;

@@ -18,7 +18,7 @@ class TimestampColumnTest {
         "TIMESTAMP, 2024-10-27T00:30:00Z, 2024-10-27 02:00:00",
         "TIMESTAMP, 2024-10-27T01:30:00Z, 2024-10-27 02:30:00",
         "TIMESTAMP_WITH_ZONE, 2024-10-27T00:30:00.5Z, 2024-10-27 00:30:00+00",
-        "DATE, 2024-03-01T23:30:00Z, 2024-03-02 00:00:00"
+        "DATE, 2024-03-01T23:30:00Z, 2024-03-02"
     })
     void stays_before_every_value_that_can_still_be_written(ValueKind kind, Instant now, String expected) {
         TimestampColumn column =

@@ -1,0 +1,114 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relation;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Lets the mode {@code auto} read each row once, though a query on a PostgreSQL table includes its partitions and the tables
+ * that inherit from it. Other modes read each table as it answers, as other sources do. Immutable.
+ */
+final class Inheritance {
+
+    /** TimescaleDB keeps the rows of its users' tables in children of this schema. */
+    private static final String CHUNKS = "_timescaledb_internal";
+
+    private final SourceConfig config;
+    private final Relations relations;
+    private final Map<QualifiedName, String> types;
+    private final Map<TableName, List<TableName>> children;
+    private final Set<QualifiedName> selected;
+
+    /**
+     * Decides the tables to read.
+     *
+     * @param found the tables of the database, with their types
+     * @param isBegun whether a table has an offset
+     */
+    Inheritance(
+            SourceConfig config,
+            Relations relations,
+            Map<QualifiedName, String> found,
+            Predicate<QualifiedName> isBegun) {
+        this.config = config;
+        this.relations = relations;
+        this.types = found;
+        this.children = config.mode == SourceConfig.Mode.AUTO ? relations.children() : Map.of();
+        this.selected = new LinkedHashSet<>(config.tables.select(found));
+        Set<QualifiedName> partitions = new LinkedHashSet<>();
+        List<QualifiedName> partitioned =
+                selected.stream().filter(this::isPartitioned).toList();
+        partitioned.forEach(table -> descendants(table).forEach(partitions::add));
+        for (QualifiedName table : partitioned) {
+            if (!partitions.contains(table)) {
+                boolean byPartitions = isReadByPartitions(table, isBegun);
+                leaveOut(descendants(table).filter(part -> !byPartitions || isPartitioned(part)));
+                leaveOut(byPartitions ? Stream.of(table) : Stream.of());
+            }
+        }
+        leaveOut(List.copyOf(selected).stream()
+                .flatMap(this::descendants)
+                .filter(child -> child.name().parts().get(0).equals(CHUNKS)));
+    }
+
+    private void leaveOut(Stream<QualifiedName> tables) {
+        tables.filter(table -> !config.tables.names(table)).forEach(selected::remove);
+    }
+
+    /** A copy that has begun with the partitions goes on with them. */
+    private boolean isReadByPartitions(QualifiedName table, Predicate<QualifiedName> isBegun) {
+        boolean isNamed = config.tables.names(table);
+        if (!isNamed && descendants(table).anyMatch(config.tables::excludes)) {
+            return true;
+        }
+        return (isNamed || !isBegun.test(table))
+                && descendants(table)
+                        .anyMatch(part -> selected.contains(part) && !config.tables.names(part) && isBegun.test(part));
+    }
+
+    private boolean isPartitioned(QualifiedName table) {
+        return TableFilter.PARTITIONED.equals(types.get(table));
+    }
+
+    private Stream<QualifiedName> children(QualifiedName table) {
+        return children.getOrDefault(table.name(), List.of()).stream()
+                .map(child -> new QualifiedName(table.database(), child));
+    }
+
+    private Stream<QualifiedName> descendants(QualifiedName table) {
+        return children(table).flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+    }
+
+    List<QualifiedName> tables() {
+        return List.copyOf(selected);
+    }
+
+    /** Returns whether a table is read without the rows of its children. */
+    boolean hasOwnRowsOnly(QualifiedName table) {
+        return !isPartitioned(table) && descendants(table).anyMatch(selected::contains);
+    }
+
+    /** Returns the tables whose rows are read neither with those of their parent nor alone, though no setting excludes them. */
+    List<QualifiedName> unreadChildren() {
+        return selected.stream()
+                .filter(this::hasOwnRowsOnly)
+                .flatMap(this::children)
+                .filter(child -> !selected.contains(child) && !config.tables.excludes(child))
+                .toList();
+    }
+
+    /** Describes a table. Its primary key does not span its children, so it is no key if their rows repeat it. */
+    Relation relationOf(QualifiedName table) {
+        boolean isOwn = hasOwnRowsOnly(table);
+        Relation relation = relations.ofTable(table.name(), isOwn, config.surveysValues());
+        boolean hasOtherRows = !isOwn && !isPartitioned(table) && children.containsKey(table.name());
+        return hasOtherRows && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
+    }
+}

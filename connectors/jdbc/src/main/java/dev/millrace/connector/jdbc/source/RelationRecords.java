@@ -1,0 +1,64 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.query.Relation;
+import dev.millrace.connector.jdbc.source.row.RowReader;
+import dev.millrace.rows.connect.DefinedTable;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/** The way from the rows of one relation to its records. */
+record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader reader, RecordFactory factory) {
+
+    static RelationRecords of(ScanPlanner planner, TopicNames.Topic topic, TableDefinitions definitions) {
+        SourceConfig config = planner.config();
+        Relation relation = planner.relation();
+        // A schema registry would refuse the field of a later column that is NOT NULL.
+        boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
+        boolean enforcesTypes = planner.dialect().enforcesTypes();
+        boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
+        RowReader reader = new RowReader(
+                relation.table(),
+                planner.keyColumns(),
+                planner.dialect(),
+                config.types,
+                relaxes,
+                readsAsStored,
+                definitions.of(planner.table(), topic.name()));
+        // For other targets, the first row is a better guess than a type that SQLite does not enforce.
+        boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && (enforcesTypes || readsAsStored);
+        return new RelationRecords(
+                planner,
+                topic,
+                reader,
+                new RecordFactory(topic, planner.recordKey(), defines ? reader::declaredSchema : null));
+    }
+
+    /** Returns the schema of the rows whose values fit their columns. */
+    Schema schema() {
+        return reader.schemaOf(planner.relation().columns());
+    }
+
+    /** Returns a record with the topic, schemas and headers of these records, and without key and value. */
+    SourceRecord description() {
+        Schema rows = schema();
+        List<String> key = planner.recordKey();
+        SchemaBuilder keys = SchemaBuilder.struct();
+        key.forEach(field -> keys.field(
+                field, DefinedTable.withoutDefinition(rows.field(field).schema())));
+        Schema keySchema =
+                switch (key.size()) {
+                    case 0 -> null;
+                    case 1 -> keys.fields().get(0).schema();
+                    default -> keys.build();
+                };
+        SourceRecord record = new SourceRecord(Map.of(), Map.of(), topic.name(), keySchema, null, rows, null);
+        new RecordKeys(key).addName(record.headers());
+        if (topic.table() != null) {
+            record.headers().add(topic.table());
+        }
+        return record;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.ConnectionCheck;
+import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relation;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the records that a source without offsets would write, and reads none of them. */
+public final class TableDescriptions {
+
+    private final SourceConfig config;
+    private final Relations relations;
+    private final TableDefinitions definitions;
+
+    private TableDescriptions(SourceConfig config, Relations relations) {
+        this.config = config;
+        this.relations = relations;
+        this.definitions = new TableDefinitions(config, relations.session().database());
+    }
+
+    /**
+     * Returns a record without key and value for each table, or for the query.
+     *
+     * @throws org.apache.kafka.common.config.ConfigException when the database can't be read, or a table does not fit the settings
+     */
+    public static List<SourceRecord> of(Map<String, String> settings) {
+        SourceConfig config = new SourceConfig(settings);
+        List<SourceRecord> described = new ArrayList<>();
+        new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
+                .run(
+                        false,
+                        database ->
+                                described.addAll(new TableDescriptions(config, config.relationsOf(database)).all()));
+        return described;
+    }
+
+    private List<SourceRecord> all() {
+        if (config.query != null) {
+            return List.of(describe(null, relations.ofQuery(config.query), config.topics.ofQuery()));
+        }
+        Map<QualifiedName, String> found = config.listTables(relations);
+        Inheritance inheritance = new Inheritance(config, relations, found, table -> false);
+        List<QualifiedName> tables = inheritance.tables();
+        definitions.onSearch(found, tables);
+        Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(tables, config.tables);
+        return tables.stream()
+                .map(table -> describe(table, inheritance.relationOf(table), Objects.requireNonNull(topics.get(table))))
+                .toList();
+    }
+
+    private SourceRecord describe(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
+        ScanPlanner planner = new ScanPlanner(config, relations.session().dialect(), table, relation);
+        planner.plan(Instant.EPOCH); // A task may leave out a table that this refuses.
+        return RelationRecords.of(planner, topic, definitions).description();
+    }
+}
