@@ -86,6 +86,14 @@ public record Pipeline(
     }
 
     public Pipeline withTopics(Map<String, Topic> others) {
+        return with(others, connectors);
+    }
+
+    public Pipeline withConnectors(Map<String, Map<String, String>> others) {
+        return with(topics, others);
+    }
+
+    private Pipeline with(Map<String, Topic> otherTopics, Map<String, Map<String, String>> otherConnectors) {
         return new Pipeline(
                 name,
                 directory,
@@ -93,8 +101,8 @@ public record Pipeline(
                 finite,
                 format,
                 classPath,
-                others,
-                connectors,
+                otherTopics,
+                otherConnectors,
                 jobs,
                 errors,
                 show,

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.pipeline.plan.shortform.ZeroDates;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -45,7 +46,7 @@ public final class Planner {
                 topics.put(name, job.inspection().topics());
             }
         }
-        Pipeline pipeline = ShortForm.expand(typed, topics);
+        Pipeline pipeline = ZeroDates.complete(typed, ShortForm.expand(typed, topics));
         jobs.keySet().removeIf(wanted.negate());
         jobs.replaceAll((name, job) -> job.in(pipeline));
         var plan = new Plan(Declaration.of(pipeline), jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);

@@ -101,7 +101,11 @@ final class TopicKindRules {
     }
 
     private TopicKind unlessEachCounts(Topics topics, TopicKind compacted) {
-        return readersOfEachRecord.stream().anyMatch(reads -> reads.test(topics)) ? TopicKind.ARCHIVE : compacted;
+        return countsEachRecord(topics) ? TopicKind.ARCHIVE : compacted;
+    }
+
+    private boolean countsEachRecord(Topics topics) {
+        return readersOfEachRecord.stream().anyMatch(reads -> reads.test(topics));
     }
 
     /** Returns the topics, each with the settings of its kind. */
@@ -135,8 +139,14 @@ final class TopicKindRules {
                 .reduce(TopicKind::and);
     }
 
-    /** Has a source create those of its topics that the pipeline can't declare: a cluster may create none by itself. */
+    /**
+     * Tells a source whether it may repeat rows. Has it create those of its topics that the pipeline can't declare: a cluster may
+     * create none by itself.
+     */
     void addTo(Draft source, Writer writer, SourceType type) {
+        if (writer.topics() != null && writer.known().stream().noneMatch(this::countsEachRecord)) {
+            type.allowRepeats(source);
+        }
         if (writer.topics() != null && writer.known().stream().allMatch(Topics::isOne)) {
             return;
         }

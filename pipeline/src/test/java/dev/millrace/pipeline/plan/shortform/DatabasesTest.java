@@ -93,4 +93,34 @@ class DatabasesTest {
                         .get("connection.validate"))
                 .isEqualTo(validates);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        url: 'DB', cursor: at  | url: 'jdbc:sqlite:b'                          | true
+        url: 'DB', follow: true | url: 'jdbc:sqlite:b'                         | true
+        url: 'DB', cursor: at  | url: 'jdbc:sqlite:b', config: {pk.mode: none} |
+        url: 'DB', cursor: at  | path: out                                     |
+        """)
+    void a_source_repeats_rows_only_if_its_sinks_replace_them(String source, String sink, String repeats)
+            throws IOException {
+        assertThat(expand(source, sink).get("p-shop").get("repeat.keyed.rows")).isEqualTo(repeats);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        url: 'jdbc:postgresql://db/b' | exact_local_zero_null
+        path: out, type: parquet      | exact_local_zero_null
+        url: 'jdbc:mariadb://db/b'    | exact_local
+        path: out, type: csv          | exact_local
+        """)
+    void zero_dates_become_null_only_for_targets_that_lack_them(String sink, String granularity) throws IOException {
+        String yaml = "name: p\nsources: {shop: {url: 'jdbc:mysql://db/a'}}\nsinks: {copy: {" + sink + "}}";
+        Path file = Files.writeString(folder.resolve(PipelineFile.NAME), yaml);
+        Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
+
+        assertThat(ZeroDates.complete(typed, ShortForm.expand(typed, Map.of()))
+                        .connectors()
+                        .get("p-shop"))
+                .containsEntry("timestamp.granularity", granularity);
+    }
 }

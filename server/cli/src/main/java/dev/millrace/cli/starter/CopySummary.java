@@ -36,6 +36,12 @@ public final class CopySummary {
         if (report.failed() || !report.through()) {
             return "Incomplete after " + rows;
         }
-        return written + filtered == 0 ? "No new rows: --fresh reads all rows again" : "Copied " + rows;
+        if (written + filtered > 0) {
+            return "Copied " + rows;
+        }
+        // A warning may name rows that the source has not read.
+        boolean warns =
+                report.parts().stream().anyMatch(part -> !part.warnings().isEmpty());
+        return (warns ? "Nothing copied" : "No new rows") + ": --fresh reads all rows again";
     }
 }

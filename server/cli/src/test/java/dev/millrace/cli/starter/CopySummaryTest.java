@@ -6,6 +6,7 @@ import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +15,7 @@ class CopySummaryTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             true  ; false ; 1200 ; 1 ; Copied 1,200 rows in 2.5 s, 1 row filtered
-            true  ; false ; 0    ; 0 ; No new rows: --fresh reads all rows again
+            true  ; false ; 0    ; 0 ; Nothing copied: --fresh reads all rows again
             false ; true  ; 7    ; 0 ; Stopped after about 7 rows in 2.5 s: the same command continues
             false ; false ; 7    ; 0 ; Incomplete after 7 rows in 2.5 s
             """)
@@ -27,5 +28,13 @@ class CopySummaryTest {
                 "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());
 
         assertThat(CopySummary.lines(report)).containsExactly(outcome, "  warning: late", "  data in data/copy-1");
+    }
+
+    @Test
+    void says_that_no_rows_are_new_only_without_a_warning() {
+        List<Account> parts = List.of(new Account("a", Account.Kind.SOURCE, 0, 0, 0, 0, List.of()));
+        var report = new RunReport("copy-1", true, false, 2.5, parts, Map.of(), Map.of(), List.of(), "", "", List.of());
+
+        assertThat(CopySummary.lines(report)).startsWith("No new rows: --fresh reads all rows again");
     }
 }

@@ -137,6 +137,15 @@ final class JdbcSource implements SourceType {
     }
 
     @Override
+    public void allowRepeats(Draft draft) {
+        // A transformation may take the key away.
+        boolean keepsKeys = RecordKeys.PRIMARY.after(draft.config()) == RecordKeys.PRIMARY;
+        if (keepsKeys && (!draft.get("cursor.column.name").isEmpty() || !ends(draft.config()))) {
+            draft.set("repeat.keyed.rows", "true");
+        }
+    }
+
+    @Override
     public boolean ends(Map<String, String> config) {
         return config.getOrDefault(POLL_INTERVAL, "").strip().equals("-1");
     }

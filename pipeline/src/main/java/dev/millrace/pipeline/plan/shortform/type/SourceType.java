@@ -51,6 +51,9 @@ public interface SourceType {
     /** Makes the validation of a connector refuse an input without this column, where the type can. */
     default void requireColumn(String column, Place origin, Draft draft) {}
 
+    /** Lets the connector send a row again where that makes its readers right, since they keep one row for each key. */
+    default void allowRepeats(Draft draft) {}
+
     /** Sets malformed input aside, which never becomes a record. Returns its topic, if the type has such input. */
     default Optional<String> setAside(String topic, Draft draft) {
         return Optional.empty();
