@@ -31,6 +31,14 @@ public record Graph(String name, List<Part> parts, Pipeline.Errors errors) {
         return part(connector).map(Part::name).orElse(connector);
     }
 
+    /** Returns a connector's message in the words of the file. */
+    String worded(String connector, String message) {
+        return part(connector)
+                .filter(Part::isShortForm)
+                .map(part -> ShortFormWords.of(part.kind(), message))
+                .orElse(message);
+    }
+
     public Optional<Part> part(String connector) {
         return parts.stream().filter(part -> part.connector().equals(connector)).findFirst();
     }

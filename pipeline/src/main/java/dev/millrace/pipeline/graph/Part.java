@@ -12,13 +12,24 @@ import org.jspecify.annotations.Nullable;
  * @param name its name in the pipeline's file
  * @param input null for a source
  * @param topics null for a connector, and for a job whose classes are not at hand
+ * @param isShortForm whether the file has it among its sources or sinks
  */
 public record Part(
         String connector,
         String name,
         Map<String, String> config,
         @Nullable Subscriber input,
-        @Nullable JobTopics topics) {
+        @Nullable JobTopics topics,
+        boolean isShortForm) {
+
+    public Part(
+            String connector,
+            String name,
+            Map<String, String> config,
+            @Nullable Subscriber input,
+            @Nullable JobTopics topics) {
+        this(connector, name, config, input, topics, false);
+    }
 
     public static Part of(DeclaredConnector declared) {
         Map<String, String> config = declared.config();
@@ -28,7 +39,8 @@ public record Part(
                 declared.label(),
                 config,
                 isSink(config) ? Subscriber.ofSink(declared.label(), config) : null,
-                null);
+                null,
+                !declared.keys().isEmpty());
     }
 
     /** Returns whether a connector's config has topics to read. */

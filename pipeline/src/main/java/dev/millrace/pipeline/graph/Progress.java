@@ -29,21 +29,24 @@ public record Progress(Graph graph, WorkerProgress worker) {
      */
     public void requireNoFailure() {
         worker.connectors()
-                .forEach(part -> requireNoFailure("connector " + graph.name(part.name()), part.state(), part.error()));
-        worker.sources().forEach(task -> requireNoFailure(title(task.id()), task.state(), task.error()));
-        worker.sinks().forEach(task -> requireNoFailure(title(task.id()), task.state(), task.error()));
+                .forEach(part -> requireNoFailure(
+                        "connector " + graph.name(part.name()), part.name(), part.state(), part.error()));
+        worker.sources()
+                .forEach(task -> requireNoFailure(title(task.id()), task.id().connector(), task.state(), task.error()));
+        worker.sinks()
+                .forEach(task -> requireNoFailure(title(task.id()), task.id().connector(), task.state(), task.error()));
         worker.jobs()
-                .forEach(task ->
-                        requireNoFailure("job " + graph.name(task.id().connector()), task.state(), task.error()));
+                .forEach(task -> requireNoFailure(
+                        "job " + graph.name(task.id().connector()), task.id().connector(), task.state(), task.error()));
     }
 
     private String title(TaskId task) {
         return "task " + graph.name(task.connector()) + "-" + task.task();
     }
 
-    private static void requireNoFailure(String part, RunState state, @Nullable String error) {
+    private void requireNoFailure(String part, String connector, RunState state, @Nullable String error) {
         if (state == RunState.FAILED) {
-            throw new PipelineException(part + " failed: " + error);
+            throw new PipelineException(part + " failed: " + graph.worded(connector, String.valueOf(error)));
         }
     }
 
@@ -128,7 +131,9 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 counts.written() - letters,
                 counts.filtered(),
                 counts.setAside() + letters,
-                connector.warnings());
+                connector.warnings().stream()
+                        .map(warning -> graph.worded(connector.name(), warning))
+                        .toList());
     }
 
     /** Returns the dead letters that a source has written by itself. */

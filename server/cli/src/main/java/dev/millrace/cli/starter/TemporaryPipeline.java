@@ -3,6 +3,7 @@ package dev.millrace.cli.starter;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.PipelineFile;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import java.io.IOException;
@@ -23,6 +24,7 @@ public final class TemporaryPipeline implements AutoCloseable {
     /** A second remedy, which only a pipeline file can follow. */
     private static final Pattern OTHER_KEY = Pattern.compile(", or [^,]* (config|type|from):$");
 
+    private static final Pattern TASK = Pattern.compile("(task|connector) \\S+ failed: ");
     private static final Pattern PART = Pattern.compile("(?<![^ ])(sources|sinks)\\.\\w+(?:\\.(\\w+))?");
 
     private final GeneratedPipeline pipeline;
@@ -60,13 +62,20 @@ public final class TemporaryPipeline implements AutoCloseable {
 
     private String byArguments(String line) {
         if (!line.startsWith(file.toString())) {
-            return line;
+            return TASK.matcher(line).lookingAt() ? ofTask(line) : line;
         }
         String text = line.substring(file.toString().length()).replaceFirst("^(:\\d+)?: ", "");
         text = OTHER_KEY.matcher(text).replaceFirst("");
         text = KEY_WITH_OPTION.matcher(text).replaceAll("--$1");
         String typeOption = text.startsWith("sinks") ? "--to-type" : "--from-type";
         return PART.matcher(text).replaceAll(this::argument).replace("add type:", "add " + typeOption);
+    }
+
+    private static String ofTask(String failure) {
+        return KEY_WITH_OPTION
+                .matcher(failure)
+                .replaceAll("--$1")
+                .replace(ShortFormWords.TOLERANCE, ShortFormWords.TOLERANCE + " (in the file of --save)");
     }
 
     private String argument(MatchResult part) {
