@@ -49,6 +49,16 @@ public interface ConnectCluster {
 
     List<Problem> validate(String name, Map<String, String> config);
 
+    /**
+     * Compares the tables of sources with the sinks and jobs that read them.
+     *
+     * @param configs valid ones, by name
+     * @param isNew selects the connectors that get another config
+     */
+    default List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+        return List.of();
+    }
+
     /** Returns the state that a job would continue with this config. */
     default StateForecast forecast(Map<String, String> config) {
         return StateForecast.NONE;

@@ -5,9 +5,11 @@ import dev.millrace.connect.deploy.Change.Outcome;
 import dev.millrace.connect.worker.answer.StateForecast;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -69,6 +71,9 @@ public final class Rollout {
         }
         if (!request.has(Flag.VALIDATED)) {
             steps.forEach(step -> validate(step, request.has(Flag.STRICT)));
+            if (cause.kind() == Cause.Kind.APPLY) {
+                checkTables(steps);
+            }
         }
         List<ApplyRequest.Topic> missing = cluster.missingTopics(request.topics(), problems::add);
         missing.forEach(topic -> topics.put(topic.name(), Outcome.NOT_APPLIED));
@@ -109,6 +114,25 @@ public final class Rollout {
             forecasts.put(step.connector(), forecast);
             forecast.errors().forEach(error -> problems.add(Problem.error(step.connector(), "", error)));
             forecast.warnings().forEach(warning -> problems.add(Problem.warning(step.connector(), warning)));
+        }
+    }
+
+    private void checkTables(List<Step> steps) {
+        Map<String, Map<String, String>> valid = new LinkedHashMap<>();
+        Set<String> changed = new HashSet<>();
+        for (Step step : steps) {
+            if (step.after() != null
+                    && problems.stream()
+                            .noneMatch(problem ->
+                                    problem.blocks() && problem.connector().equals(step.connector()))) {
+                valid.put(step.connector(), step.after().config());
+            }
+            if (step.writesConfig()) {
+                changed.add(step.connector());
+            }
+        }
+        if (!changed.isEmpty()) {
+            problems.addAll(cluster.checkTables(valid, changed::contains));
         }
     }
 

@@ -106,6 +106,11 @@ final class ConfigValidator {
         return validate(raw, raw, false);
     }
 
+    /** Returns a new check of tables, whose plugins run under the same limits. */
+    TableCheck tableCheck() {
+        return new TableCheck(configured, secrets, calls);
+    }
+
     private ConfigValidation validate(Map<String, String> raw, Map<String, String> config, boolean pluginChecks) {
         if (config.get(ConnectorDefinition.CONNECTOR_CLASS) == null) {
             throw RequestRefusedException.badRequest(

@@ -145,6 +145,26 @@ public final class ConfiguredPlugins {
                 : Optional.empty();
     }
 
+    /** Returns whether the converter of a connector's keys or values is known to carry their schemas. */
+    boolean keepsSchemas(boolean isKey, Map<String, String> connectorConfig) {
+        Plugin plugin = converterPlugin(isKey, connectorConfig);
+        if (!plugin.className().equals(JsonConverter.class.getName())) {
+            return DefaultRegistry.isFor(plugin);
+        }
+        String setting = isKey ? WorkerConfig.KEY_CONVERTER : WorkerConfig.VALUE_CONVERTER;
+        Map<String, Object> settings = converterSettings(
+                setting,
+                connectorConfig.get(setting) != null,
+                isKey ? ConverterType.KEY : ConverterType.VALUE,
+                connectorConfig);
+        return !"false"
+                        .equalsIgnoreCase(
+                                String.valueOf(settings.get("schemas.enable")).strip())
+                || "true"
+                        .equalsIgnoreCase(
+                                String.valueOf(settings.get("schema.header")).strip());
+    }
+
     private Converters converters(Map<String, String> connectorConfig, boolean mayRegister) {
         return new Converters(
                 converter(true, connectorConfig, mayRegister),

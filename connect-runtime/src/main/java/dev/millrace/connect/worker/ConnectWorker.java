@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
@@ -452,6 +454,11 @@ public final class ConnectWorker implements AutoCloseable {
     /** Validates a config. As in {@link #put}, {@code [hidden]} stands for the stored secret. */
     public ConfigValidation validate(Map<String, String> connectorConfig) {
         return worker().validator().validate(withStoredSecrets(connectorConfig));
+    }
+
+    /** Compares the tables of sources with their readers among these valid configs. See {@link TableCheck#problems}. */
+    public List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+        return worker().validator().tableCheck().problems(configs, isNew);
     }
 
     /** Returns the class loader of a connector's plugin. */

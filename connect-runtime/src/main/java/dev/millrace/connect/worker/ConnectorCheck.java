@@ -7,18 +7,19 @@ import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
 
 /**
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
@@ -30,8 +31,13 @@ public final class ConnectorCheck {
 
     /** Finds the problems between connectors, which no single validation shows. */
     public interface Review {
-        /** Takes the configs and their validations, by the connector's name. A plugin that can't be created has no validation. */
-        List<Problem> of(Map<String, Map<String, String>> configs, Map<String, ConfigValidation> validations);
+        /**
+         * Returns the problems.
+         *
+         * @param configs the valid ones, by the connector's name
+         * @param topics returns the topics that a source describes, by its name
+         */
+        List<Problem> of(Map<String, Map<String, String>> configs, Function<String, List<String>> topics);
     }
 
     private ConnectorCheck() {}
@@ -47,9 +53,7 @@ public final class ConnectorCheck {
             WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors, Review review) {
         List<Problem> found = new ArrayList<>();
         withValidator(
-                worker,
-                plugins,
-                validator -> found.addAll(problems(connectors, (name, config) -> validator.validate(config), review)));
+                worker, plugins, validator -> found.addAll(problems(connectors, validator, name -> true, review)));
         found.removeIf(problem ->
                 !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
         return found;
@@ -63,13 +67,7 @@ public final class ConnectorCheck {
     public static List<Problem> lint(
             WorkerConfig worker, Map<String, Map<String, String>> connectors, Predicate<String> deep, Review review) {
         List<Problem> found = new ArrayList<>();
-        withValidator(
-                worker,
-                validator -> found.addAll(problems(
-                        connectors,
-                        (name, config) ->
-                                deep.test(name) ? validator.validate(config) : validator.validateDefinitions(config),
-                        review)));
+        withValidator(worker, validator -> found.addAll(problems(connectors, validator, deep, review)));
         found.removeIf(problem -> problem.blocks()
                 && hasReference(
                         connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
@@ -83,13 +81,27 @@ public final class ConnectorCheck {
 
     private static List<Problem> problems(
             Map<String, Map<String, String>> connectors,
-            BiFunction<String, Map<String, String>, ConfigValidation> validate,
+            ConfigValidator validator,
+            Predicate<String> deep,
             Review review) {
         List<Problem> found = new ArrayList<>();
-        Map<String, ConfigValidation> validations = new HashMap<>();
-        connectors.forEach((name, config) -> found.addAll(
-                problems(name, () -> validations.computeIfAbsent(name, absent -> validate.apply(name, config)))));
-        found.addAll(review.of(connectors, validations));
+        Map<String, Map<String, String>> valid = new LinkedHashMap<>();
+        connectors.forEach((name, config) -> {
+            List<Problem> own = problems(
+                    name, () -> deep.test(name) ? validator.validate(config) : validator.validateDefinitions(config));
+            found.addAll(own);
+            if (own.stream().noneMatch(Problem::blocks)) {
+                valid.put(name, config);
+            }
+        });
+        Map<String, Map<String, String>> reachable = new LinkedHashMap<>(valid);
+        reachable.keySet().removeIf(deep.negate());
+        TableCheck tables = validator.tableCheck();
+        found.addAll(review.of(valid, name -> Stream.ofNullable(reachable.get(name))
+                .flatMap(config -> tables.knownTables(config).stream())
+                .map(SourceRecord::topic)
+                .toList()));
+        found.addAll(tables.problems(reachable, name -> true));
         return found;
     }
 

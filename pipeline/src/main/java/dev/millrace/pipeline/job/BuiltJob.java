@@ -111,7 +111,8 @@ record BuiltJob(
                         topology.holdsResults(),
                         topology.plan().hasBackfills(),
                         JobInspection.isTransactional(config),
-                        application.stateOutline()),
+                        application.stateOutline(),
+                        RequiredField.of(topology)),
                 true,
                 layout -> JobTopology.of((InternalTopics) layout));
     }

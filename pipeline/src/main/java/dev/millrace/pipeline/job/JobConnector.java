@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** The connector of a streams job. {@link JobConfig} has its settings. */
 public final class JobConnector extends AbstractJobConnector {
@@ -43,6 +44,13 @@ public final class JobConnector extends AbstractJobConnector {
     @Override
     public Map<String, String> discarding(Map<String, String> config, List<String> topics) {
         return StateSetting.discarding(config, topics);
+    }
+
+    /** Tells the worker which fields of the job's records the tables of sources lack. */
+    public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
+        return StateSetting.requiredFields(settings).stream()
+                .flatMap(field -> tables.stream().flatMap(table -> field.missingFrom(table).stream()))
+                .toList();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.streams.StreamsConfig;
 import dev.millrace.streams.evolution.StateOutline;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -15,9 +16,15 @@ import java.util.Map;
  * @param hasBackfills whether an added operator may have to process the rows of a table
  * @param transactional whether it processes exactly once
  * @param state the facts that decide which state the job continues
+ * @param requiredFields of the topics that it reads as records
  */
 public record JobInspection(
-        JobTopics topics, boolean holdsResults, boolean hasBackfills, boolean transactional, StateOutline state) {
+        JobTopics topics,
+        boolean holdsResults,
+        boolean hasBackfills,
+        boolean transactional,
+        StateOutline state,
+        List<RequiredField> requiredFields) {
 
     /** Takes the complete config, which a job's code may have changed. */
     static boolean isTransactional(Map<?, ?> config) {

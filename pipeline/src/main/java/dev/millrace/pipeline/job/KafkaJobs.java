@@ -42,7 +42,12 @@ final class KafkaJobs {
                 application,
                 streams::close,
                 new JobInspection(
-                        topics, false, false, JobInspection.isTransactional(config), application.stateOutline()),
+                        topics,
+                        false,
+                        false,
+                        JobInspection.isTransactional(config),
+                        application.stateOutline(),
+                        List.of()),
                 false,
                 layout -> KafkaJobTopology.of(description, layout));
     }

@@ -2,7 +2,9 @@ package dev.millrace.pipeline.job;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.connect.worker.answer.StateForecast.Fate;
 import dev.millrace.streams.errors.TopologyException;
@@ -17,11 +19,14 @@ import java.util.stream.Stream;
 
 /**
  * The setting {@value #NAME}, which has a job's {@link StateOutline} as JSON. With it, a worker applies the job's own rule for changed
- * topologies before the job is deployed, and without its code. Stateless.
+ * topologies before the job is deployed, and without its code. Its member {@value #FIELDS} lets the worker compare
+ * the job's records with the tables of sources; workers of earlier releases ignore it. Stateless.
  */
 public final class StateSetting {
 
     public static final String NAME = "job.state";
+
+    private static final String FIELDS = "requiredFields";
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -30,8 +35,19 @@ public final class StateSetting {
     private StateSetting() {}
 
     /** Returns the setting's value. */
-    public static String of(StateOutline outline) {
-        return JSON.valueToTree(outline).toString();
+    public static String of(StateOutline outline, List<RequiredField> fields) {
+        ObjectNode value = JSON.valueToTree(outline);
+        return (fields.isEmpty() ? value : value.set(FIELDS, JSON.valueToTree(fields))).toString();
+    }
+
+    /** Returns the fields that the job of a config needs. */
+    static List<RequiredField> requiredFields(Map<String, String> config) {
+        try {
+            JsonNode fields = JSON.readTree(config.getOrDefault(NAME, "{}")).path(FIELDS);
+            return fields.isArray() ? List.of(JSON.treeToValue(fields, RequiredField[].class)) : List.of();
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(NAME + " is not usable", e);
+        }
     }
 
     /** Compares a config with the job's last start. */
@@ -91,8 +107,14 @@ public final class StateSetting {
         changed.put(JobConnector.CONFIG_PREFIX + StateOutline.DISCARD_SETTING, String.join(",", discard));
         changed.put(
                 NAME,
-                of(new StateOutline(
-                        outline.applicationId(), outline.roles(), outline.aggregates(), outline.keep(), discard)));
+                of(
+                        new StateOutline(
+                                outline.applicationId(),
+                                outline.roles(),
+                                outline.aggregates(),
+                                outline.keep(),
+                                discard),
+                        requiredFields(config)));
         return changed;
     }
 

@@ -69,7 +69,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         if (!code.artifacts().isEmpty()) {
             complete.put(CodeFiles.SETTING, CodeFiles.of(code.artifacts()));
         }
-        complete.put(StateSetting.NAME, StateSetting.of(inspection.state()));
+        complete.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.requiredFields()));
         return new DeclaredConnector(
                 config.connector(),
                 name,

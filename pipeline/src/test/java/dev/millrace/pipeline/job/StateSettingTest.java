@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Test;
 
 class StateSettingTest {
@@ -51,10 +54,8 @@ class StateSettingTest {
     private static Map<String, String> config(Map<String, String> settings) {
         var job = new JobConfig("shop", "shop", Shop.class.getName(), List.of(), 1, settings, Map.of(), 0);
         Map<String, String> config = job.toMap();
-        config.put(
-                StateSetting.NAME,
-                StateSetting.of(
-                        JobInspection.of(job, Shop.class.getClassLoader()).state()));
+        JobInspection inspection = JobInspection.of(job, Shop.class.getClassLoader());
+        config.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.requiredFields()));
         return config;
     }
 
@@ -129,5 +130,21 @@ class StateSettingTest {
                     .asString()
                     .contains("does not describe this job");
         }
+    }
+
+    @Test
+    void tells_the_fields_of_the_records_that_a_table_lacks() {
+        Schema rows = SchemaBuilder.struct()
+                .field("ID", Schema.INT64_SCHEMA)
+                .field("county", Schema.STRING_SCHEMA)
+                .build();
+        List<SinkRecord> tables = List.of(
+                new SinkRecord("orders", 0, null, null, rows, null, 0),
+                new SinkRecord("others", 0, null, null, rows, null, 0));
+
+        assertThat(new JobConnector().checkTables(config(Map.of()), tables))
+                .singleElement()
+                .asString()
+                .startsWith("Order.country: the topic orders has no field 'country' (the nearest is 'county')");
     }
 }

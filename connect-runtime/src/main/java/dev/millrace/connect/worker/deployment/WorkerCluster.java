@@ -86,6 +86,11 @@ final class WorkerCluster implements ConnectCluster {
     }
 
     @Override
+    public List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+        return worker.checkTables(configs, isNew);
+    }
+
+    @Override
     public StateForecast forecast(Map<String, String> config) {
         try {
             Plugin plugin = worker.worker().plugins().connector(config);

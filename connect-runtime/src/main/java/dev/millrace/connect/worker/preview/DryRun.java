@@ -9,6 +9,7 @@ import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
+import dev.millrace.connect.worker.TableCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
@@ -30,12 +31,14 @@ public final class DryRun implements AutoCloseable {
     private final ConfiguredPlugins plugins;
     private final Secrets secrets;
     private final Preview preview;
+    private final TableCheck tables;
 
     public DryRun(WorkerConfig worker) {
         this.registry = Plugins.discover(worker.pluginPath(), worker.pluginDiscovery(), DryRun.class.getClassLoader());
         this.plugins = new ConfiguredPlugins(worker, registry);
         this.secrets = new Secrets(worker, registry);
         this.preview = new Preview(worker, plugins, secrets);
+        this.tables = new TableCheck(worker, plugins, secrets);
     }
 
     /** See {@link Preview#records}. */
@@ -52,6 +55,11 @@ public final class DryRun implements AutoCloseable {
         } catch (RuntimeException | LinkageError e) {
             throw new ConnectException(secrets.hide(RecordStages.reason(e)), e);
         }
+    }
+
+    /** See {@link TableCheck#describe}. */
+    public List<SourceRecord> describe(Map<String, String> raw) {
+        return tables.describe(raw);
     }
 
     /** Returns the converter plugin with a class name. */

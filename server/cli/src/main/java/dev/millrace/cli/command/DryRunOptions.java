@@ -11,6 +11,7 @@ import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,20 @@ public final class DryRunOptions {
         return new DryRun(worker(invocation));
     }
 
+    /** Opens a run that waits no longer than this for the description of a source. */
+    public static DryRun open(Invocation invocation, Duration timeout) throws UsageException {
+        return new DryRun(worker(
+                invocation, List.of(ServerConfig.CONNECT_PREFIX + "plugin.call.timeout.ms=" + timeout.toMillis())));
+    }
+
     public static WorkerConfig worker(Invocation invocation) throws UsageException {
+        return worker(invocation, List.of());
+    }
+
+    private static WorkerConfig worker(Invocation invocation, List<String> defaults) throws UsageException {
         Path file = invocation.value("config").map(Path::of).orElse(null);
-        List<String> overrides = new ArrayList<>(invocation.values("override"));
+        List<String> overrides = new ArrayList<>(defaults);
+        overrides.addAll(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);
         BrokerAccess cluster = BrokerOptions.access(invocation)
                 .orElseGet(

@@ -15,9 +15,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -27,13 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The columns and first rows of a file or table.
  *
- * @param table null for files, and for a database without rows
+ * @param table null for files, and for a database without tables
  * @param otherTables the other tables or indexes of the source
  */
 public record DataSample(@Nullable String table, List<Column> columns, List<JsonNode> rows, List<String> otherTables) {
-
-    /** A column, with the name of its type for people. */
-    public record Column(String name, String type) {}
 
     private static final int CELL_CHARS_MAX = 40;
 
@@ -47,10 +44,18 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
      * Returns the sample of the first record's topic.
      *
      * @param topics all topics of the source, as far as it names them
+     * @param described the descriptions of its tables, which know more than the first rows
      */
-    public static DataSample of(List<SourceRecord> records, List<String> topics) {
-        String topic = records.isEmpty() ? "" : records.get(0).topic();
+    public static DataSample of(List<SourceRecord> records, List<String> topics, List<SourceRecord> described) {
+        String topic = Stream.concat(records.stream(), described.stream())
+                .map(SourceRecord::topic)
+                .findFirst()
+                .orElse("");
         Map<String, Column> columns = new LinkedHashMap<>();
+        described.stream()
+                .filter(table -> table.topic().equals(topic))
+                .flatMap(table -> Column.allOf(table.valueSchema()).stream())
+                .forEach(column -> columns.putIfAbsent(column.name(), column));
         List<JsonNode> rows = new ArrayList<>();
         for (SourceRecord record : records) {
             if (record.topic().equals(topic)) {
@@ -83,29 +88,18 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
     private static JsonNode row(SourceRecord record, Map<String, Column> columns) {
         ObjectNode row = JsonNodeFactory.instance.objectNode();
         if (record.value() instanceof Struct struct) {
+            Column.allOf(struct.schema()).forEach(column -> columns.putIfAbsent(column.name(), column));
             for (Field field : struct.schema().fields()) {
-                columns.putIfAbsent(field.name(), new Column(field.name(), type(field.schema())));
                 row.set(field.name(), cell(field.schema(), struct.getWithoutDefault(field.name())));
             }
             return row;
         }
         JsonNode value = PlainValues.json(record.valueSchema(), record.value());
         (value.isObject() ? value : row.objectNode().set("value", value)).forEachEntry((name, cell) -> {
-            columns.putIfAbsent(name, new Column(name, "json"));
+            columns.putIfAbsent(name, new Column(name, "json", List.of()));
             row.set(name, cell);
         });
         return row;
-    }
-
-    private static String type(Schema schema) {
-        String name = schema.name();
-        if (name == null) {
-            return schema.type().getName();
-        }
-        return name.substring(name.lastIndexOf('.') + 1)
-                .replaceFirst("^(Iso|Micro|Nano|VariableScale)", "")
-                .replaceFirst("^Zoned(.*)", "$1 with zone")
-                .toLowerCase(Locale.ROOT);
     }
 
     /** Decodes the types that numbers and structs carry, such as a timestamp in microseconds. */
@@ -143,12 +137,12 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         if (table != null) {
             lines.addAll(List.of("Table " + table, ""));
         }
+        if (!columns.isEmpty()) {
+            lines.addAll(Column.lines(columns));
+        }
         if (rows.isEmpty()) {
-            lines.add("No rows");
+            lines.addAll(columns.isEmpty() ? List.of("No rows") : List.of("", "No rows"));
         } else {
-            var types = new TextTable(List.of("COLUMN", "TYPE"));
-            columns.forEach(column -> types.add(List.of(column.name(), column.type())));
-            types.render().lines().forEach(lines::add);
             int from = 0;
             while (from < columns.size()) {
                 int to = width > 0 ? from + 1 : columns.size();

@@ -43,7 +43,8 @@ class DataSampleTest {
     void shows_the_first_table_with_decoded_values() {
         DataSample sample = DataSample.of(
                 List.of(row("source.orders", null), row("source.orders", "a\nb"), row("source.items", "")),
-                List.of("source.orders", "source.items"));
+                List.of("source.orders", "source.items"),
+                List.of());
         assertThat(String.join("\n", sample.lines(0))).isEqualTo("""
                 Table orders
 
@@ -71,21 +72,43 @@ class DataSampleTest {
                 .put("declared", new BigDecimal("120.00"))
                 .put("undeclared", new BigDecimal("120").setScale(18));
 
-        DataSample sample =
-                DataSample.of(List.of(new SourceRecord(Map.of(), Map.of(), "source", schema, row)), List.of());
+        DataSample sample = DataSample.of(
+                List.of(new SourceRecord(Map.of(), Map.of(), "source", schema, row)), List.of(), List.of());
 
         assertThat(sample.rows().get(0)).hasToString("{\"declared\":120.00,\"undeclared\":120}");
     }
 
     @Test
     void continues_with_another_table_where_a_terminal_ends() {
-        DataSample sample = DataSample.of(List.of(row("source", "x")), List.of());
+        DataSample sample = DataSample.of(List.of(row("source", "x")), List.of(), List.of());
 
         assertThat(sample.lines(40)).endsWith("    1.20   1970-01-01T00:00:00.000001", "", "  note", "  ----", "  x");
     }
 
     @Test
     void says_that_there_are_no_rows() {
-        assertThat(DataSample.of(List.of(), List.of()).lines(0)).containsExactly("No rows");
+        assertThat(DataSample.of(List.of(), List.of(), List.of()).lines(0)).containsExactly("No rows");
+    }
+
+    @Test
+    void shows_the_description_of_an_empty_table_with_its_nested_fields() {
+        Schema item = SchemaBuilder.struct().field("price", Decimal.schema(2)).build();
+        Schema rows =
+                SchemaBuilder.struct().field("items", SchemaBuilder.array(item)).build();
+        var described = new SourceRecord(Map.of(), Map.of(), "source.orders", rows, null);
+
+        assertThat(String.join(
+                        "\n",
+                        DataSample.of(List.of(), List.of(), List.of(described)).lines(0)))
+                .isEqualTo("""
+                Table orders
+
+                  COLUMN          TYPE
+                  -------------   -------
+                  items           array
+                  items[]         struct
+                  items[].price   decimal
+
+                No rows""");
     }
 }

@@ -8,13 +8,14 @@ import dev.millrace.cli.starter.GeneratedPipeline;
 import dev.millrace.cli.starter.Location;
 import dev.millrace.cli.starter.TemporaryPipeline;
 import dev.millrace.connect.worker.preview.DryRun;
-import dev.millrace.connect.worker.preview.Sample;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -80,14 +81,18 @@ final class DataOptions {
         return names;
     }
 
-    /** Reads the first records of an input, with the settings that the short form gives it. */
-    static Sample sample(
-            GeneratedPipeline.Input input, String argumentName, Invocation invocation, int count, Duration timeout)
+    /** Reads an input with the settings that the short form gives it. */
+    static <T> T read(
+            GeneratedPipeline.Input input,
+            String argumentName,
+            Invocation invocation,
+            Duration timeout,
+            BiFunction<DryRun, Map<String, String>, T> reader)
             throws UsageException, IOException {
         Logs.showWarningsAsMessages();
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
-                DryRun run = DryRunOptions.open(invocation)) {
-            return run.sample(pipeline.plan().connectors().get(0).config(), count, timeout);
+                DryRun run = DryRunOptions.open(invocation, timeout)) {
+            return reader.apply(run, pipeline.plan().connectors().get(0).config());
         }
     }
 }

@@ -16,10 +16,13 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.rights.PipelineRights;
@@ -27,15 +30,19 @@ import dev.millrace.pipeline.rights.Rights;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.ProcessAcls;
 import dev.millrace.server.config.RegistrySettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.connect.source.SourceRecord;
 
 /** {@code millrace explain}: prints the topics and plain connectors that a pipeline's sources and sinks stand for. */
 public final class ExplainCommand extends ResultCommand {
+
+    private static final Duration DESCRIPTION_TIMEOUT = Duration.ofSeconds(10);
 
     /** A body of Kafka Connect's {@code POST /connectors}. The JSON form is a list of them. */
     record Body(String name, Map<String, String> config) {}
@@ -52,7 +59,7 @@ public final class ExplainCommand extends ResultCommand {
 
     @Override
     public String description() {
-        return "Prints a pipeline with its sources and sinks as plain connectors; as JSON, for Kafka Connect. With --acls: the least rights that it needs.";
+        return "Prints a pipeline with its sources and sinks as plain connectors, and the columns of its sources; as JSON, for Kafka Connect. With --acls: the least rights that it needs.";
     }
 
     @Override
@@ -83,8 +90,8 @@ public final class ExplainCommand extends ResultCommand {
         }
         // Workers fill in no variables.
         Map<String, String> given = invocation.wantsJson() ? Map.of() : Map.of("data.dir", PipelineText.DATA_DIR);
-        Pipeline pipeline =
-                pipeline(invocation, Planner.plan(DeclarationArgument.read(invocation, given), job -> false));
+        Plan plan = Planner.plan(DeclarationArgument.read(invocation, given), job -> false);
+        Pipeline pipeline = pipeline(invocation, plan);
         Map<String, Map<String, String>> masked =
                 ConnectorCheck.masked(DryRunOptions.worker(invocation), pipeline.connectors());
         String text = PipelineText.of(pipeline, config -> requireNonNull(masked.get(config.get("name"))));
@@ -96,7 +103,28 @@ public final class ExplainCommand extends ResultCommand {
         }
         List<Body> bodies = new ArrayList<>();
         masked.forEach((name, config) -> bodies.add(new Body(name, config)));
-        return new Result(bodies, text.lines().toList());
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        if (!invocation.wantsJson()) {
+            lines.addAll(columns(plan, invocation));
+        }
+        return new Result(bodies, lines);
+    }
+
+    /** Returns the tables of the sources as comments. */
+    private static List<String> columns(Plan plan, Invocation invocation) throws UsageException {
+        List<String> lines = new ArrayList<>();
+        try (DryRun run = DryRunOptions.open(invocation, DESCRIPTION_TIMEOUT)) {
+            for (DeclaredConnector source : plan.declaration().connectors()) {
+                List<SourceRecord> tables = Part.isSink(source.config())
+                        ? List.of()
+                        : DescribedTables.of(source.label(), source.config(), run, invocation);
+                if (!tables.isEmpty()) {
+                    lines.addAll(List.of("", "# " + source.label() + " reads these columns:"));
+                    DescribedTables.lines(tables).forEach(line -> lines.add("#   " + line));
+                }
+            }
+        }
+        return lines;
     }
 
     private static Pipeline pipeline(Invocation invocation, Plan plan) throws UsageException {

@@ -12,6 +12,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
@@ -75,7 +76,7 @@ public final class LintCommand extends ResultCommand {
         DeclarationArgument.requireContent(invocation, declaration);
         Map<String, Map<String, String>> configs = plan.configs();
         Set<String> deep = plan.connectors().stream()
-                .filter(connector -> invocation.has("deep") || opensOnlyFiles(connector))
+                .filter(connector -> invocation.has("deep") || needsNoConnection(connector))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
         Stream<Finding> settings =
@@ -90,13 +91,15 @@ public final class LintCommand extends ResultCommand {
                         .toList());
     }
 
-    /** Returns whether a part of the short form has its data in files. H2 is left out, since a worker may have its file locked. */
-    private static boolean opensOnlyFiles(DeclaredConnector connector) {
+    /**
+     * Returns whether a part is a job, or of the short form with its data in files. H2 is left out, since a worker may have its file
+     * locked.
+     */
+    private static boolean needsNoConnection(DeclaredConnector connector) {
         boolean hasFiles =
                 connector.keys().values().stream().anyMatch(key -> key.endsWith("." + connector.label() + ".path"))
                         || connector.config().getOrDefault("connection.url", "").startsWith("jdbc:sqlite:");
-        return hasFiles
-                && !connector.keys().isEmpty()
+        return ((hasFiles && !connector.keys().isEmpty()) || JobConfig.isJob(connector.config()))
                 && connector.config().values().stream().noneMatch(ConnectorCheck::hasReference);
     }
 

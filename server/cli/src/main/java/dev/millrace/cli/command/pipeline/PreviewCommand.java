@@ -80,8 +80,14 @@ public final class PreviewCommand extends ResultCommand {
         Logs.hideClientRetries();
         String path = invocation.requiredArgument("PATH");
         if (isData(path, invocation)) {
-            Sample sample = DataOptions.sample(DataOptions.input(path, invocation), "PATH", invocation, count, timeout);
-            DataSample shown = DataSample.of(sample.records(), sample.topics());
+            DataSample shown = DataOptions.read(
+                    DataOptions.input(path, invocation), "PATH", invocation, timeout, (run, config) -> {
+                        Sample sample = run.sample(config, count, timeout);
+                        return DataSample.of(
+                                sample.records(),
+                                sample.topics(),
+                                DescribedTables.of("all rows", config, run, invocation));
+                    });
             return new Result(shown, shown.lines(Integer.getInteger("millrace.columns", 0)));
         }
         if (invocation.has("tables")) {
@@ -91,10 +97,12 @@ public final class PreviewCommand extends ResultCommand {
         invocation.progress("Reading up to " + Plural.of(count, "record") + " of " + connector.name() + " for at most "
                 + timeout.toSeconds() + " s");
         List<List<ObjectNode>> records;
-        try (DryRun run = DryRunOptions.open(invocation)) {
-            records = run.preview(connector.config(), count, timeout);
-        }
         List<String> lines = new ArrayList<>();
+        try (DryRun run = DryRunOptions.open(invocation, timeout)) {
+            records = run.preview(connector.config(), count, timeout);
+            lines.addAll(
+                    DescribedTables.lines(DescribedTables.of(connector.label(), connector.config(), run, invocation)));
+        }
         for (int i = 0; i < records.size(); i++) {
             lines.add("record " + (i + 1));
             lines.addAll(StageLines.of(records.get(i)));

@@ -1,0 +1,36 @@
+package dev.millrace.cli.command.pipeline;
+
+import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.starter.Column;
+import dev.millrace.connect.worker.preview.DryRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/** Gets the descriptions of a source's tables for a command that also works without them. */
+final class DescribedTables {
+
+    private DescribedTables() {}
+
+    /** Returns the descriptions; none, with a note, if the source can't be read. */
+    static List<SourceRecord> of(String source, Map<String, String> config, DryRun run, Invocation invocation) {
+        try {
+            return run.describe(config);
+        } catch (ConnectException e) {
+            invocation.progress("note: the columns of " + source + " are not known: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** Returns the columns of each topic. */
+    static List<String> lines(List<SourceRecord> tables) {
+        List<String> lines = new ArrayList<>();
+        for (SourceRecord table : tables) {
+            lines.add("topic " + table.topic());
+            Column.lines(Column.allOf(table.valueSchema())).forEach(line -> lines.add("  " + line));
+        }
+        return lines;
+    }
+}
