@@ -34,7 +34,7 @@ class ForeignAvroTest {
             {'type':'fixed','name':'U','size':16,'logicalType':'uuid'} | 'AAAABBCCDDEEEEEE' | 41414141-4242-4343-4444-454545454545
             {'type':'fixed','name':'D','size':12,'logicalType':'duration'} | 'A\\u0000\\u0000\\u0000B\\u0000\\u0000\\u0000C\\u0000\\u0000\\u0000' | P65M66DT0.067S
             ['int','string']                                       | {'string':'a'} | {'int':null,'string':'a'}
-            {'type':'record','name':'N','fields':[{'name':'next','type':['null','N']}]} | {'next':{'N':{'next':null}}} | {'next':'{\\'next\\':null}'}
+            {'type':'record','name':'N','fields':[{'name':'next','type':['null','N']}]} | {'next':{'N':{'next':null}}} | {'next':{'next':null}}
             """)
     void a_sink_sees_the_value(String type, String value, String text) throws ValueException {
         SchemaAndValue read = topic.read(topic.writtenByAvro(type, value));
