@@ -57,6 +57,7 @@ public final class Draft {
     boolean comesWithDataFolder(Path folder) {
         return dataFolder != null
                 && !directory.startsWith(folder)
+                && !Path.of("").toAbsolutePath().startsWith(folder)
                 && (folder.startsWith(dataFolder) || Path.of(dataFolder).startsWith(folder));
     }
 
