@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The description of a topic's records on its way from a source to a reader.
  *
  * @param record has the topic, schemas and headers, and neither key nor value
- * @param isFiltered whether a filter may drop all of its records
+ * @param mayHaveNoRows whether the table is empty, or a filter may drop all of its records
  */
-record DescribedTable(SinkRecord record, boolean isFiltered) {
+record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
 
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
     private static final String OWN = "dev.millrace.connector.transforms.";
@@ -62,7 +62,7 @@ record DescribedTable(SinkRecord record, boolean isFiltered) {
         alone.put(ConnectorDefinition.TRANSFORMS, alias);
         try (Transformations<SinkRecord> router = plugins.transformations(alone)) {
             SinkRecord routed = router.apply(record);
-            return routed == null ? null : new DescribedTable(routed, isFiltered);
+            return routed == null ? null : new DescribedTable(routed, mayHaveNoRows);
         }
     }
 
@@ -80,6 +80,7 @@ record DescribedTable(SinkRecord record, boolean isFiltered) {
             }
             key.field(name, field.schema());
         }
-        return new DescribedTable(record.newRecord(record.topic(), 0, key.build(), null, rows, null, null), isFiltered);
+        return new DescribedTable(
+                record.newRecord(record.topic(), 0, key.build(), null, rows, null, null), mayHaveNoRows);
     }
 }

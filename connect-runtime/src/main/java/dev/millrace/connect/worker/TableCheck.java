@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Each record has the topic, schemas and headers of a table's records, and neither key nor value. A check returns a line for each
- * problem. An instance asks each source once. One thread only.
+ * problem; it is a warning for a table whose source offset is {@code {"empty": true}}. An instance asks each source once. One thread only.
  */
 public final class TableCheck {
 
@@ -116,7 +116,9 @@ public final class TableCheck {
         Map<String, String> from = secrets.resolveToValidate(source);
         Map<String, String> to = secrets.resolveToValidate(reader);
         for (SourceRecord record : knownTables(source)) {
-            DescribedTable table = new DescribedTable(asConsumed(record), false).after(from, plugins);
+            boolean isEmpty = record.sourceOffset() != null
+                    && Boolean.TRUE.equals(record.sourceOffset().get("empty"));
+            DescribedTable table = new DescribedTable(asConsumed(record), isEmpty).after(from, plugins);
             if (table != null && !isJob) {
                 table = reaches(table.record(), from, to) ? table.after(to, plugins) : null;
             }
@@ -154,9 +156,9 @@ public final class TableCheck {
                 table.headers());
     }
 
-    private List<String> check(Map<String, String> config, List<DescribedTable> all, boolean filtered) {
+    private List<String> check(Map<String, String> config, List<DescribedTable> all, boolean mayHaveNoRows) {
         List<SinkRecord> tables = all.stream()
-                .filter(table -> table.isFiltered() == filtered)
+                .filter(table -> table.mayHaveNoRows() == mayHaveNoRows)
                 .map(DescribedTable::record)
                 .toList();
         List<String> lines = tables.isEmpty() ? List.of() : ask(config, CHECK, tables);

@@ -36,7 +36,7 @@ class TableCheckTest {
                     SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).build();
             return List.of(
                     new SourceRecord(Map.of(), Map.of(), "a", rows, null),
-                    new SourceRecord(Map.of(), Map.of(), "b", rows, null));
+                    new SourceRecord(Map.of(), Map.of("empty", settings.containsKey("empty")), "b", rows, null));
         }
 
         @Override
@@ -163,6 +163,13 @@ class TableCheckTest {
                 "a"));
 
         assertThat(problems()).containsExactly("ERROR out: b");
+    }
+
+    @Test
+    void an_empty_table_refuses_nothing() throws IOException {
+        source.put("empty", "");
+
+        assertThat(problems()).containsExactly("ERROR out: a", "WARNING out: b");
     }
 
     @Test

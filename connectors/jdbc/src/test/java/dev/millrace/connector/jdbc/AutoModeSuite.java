@@ -205,6 +205,16 @@ abstract class AutoModeSuite extends SourceFixture {
     }
 
     @Test
+    void a_description_tells_whether_its_table_is_empty() {
+        sql("delete from events");
+
+        assertThat(new JdbcSourceConnector().describeTables(source.settings))
+                .filteredOn(table -> table.sourceOffset().containsKey("empty"))
+                .extracting(table -> table.topic().toLowerCase(Locale.ROOT))
+                .containsExactly("events");
+    }
+
+    @Test
     void a_finite_run_reads_rows_ahead_of_the_clock_each_time_if_they_may_be_repeated() {
         sql(
                 "create table prices (id int primary key, since date)",

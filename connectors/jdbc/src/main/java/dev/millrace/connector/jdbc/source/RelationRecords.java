@@ -42,7 +42,7 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
     }
 
     /** Returns a record with the topic, schemas and headers of these records, and without key and value. */
-    SourceRecord description() {
+    SourceRecord description(Map<String, ?> offset) {
         Schema rows = schema();
         List<String> key = planner.recordKey();
         SchemaBuilder keys = SchemaBuilder.struct();
@@ -54,7 +54,7 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
                     case 1 -> keys.fields().get(0).schema();
                     default -> keys.build();
                 };
-        SourceRecord record = new SourceRecord(Map.of(), Map.of(), topic.name(), keySchema, null, rows, null);
+        SourceRecord record = new SourceRecord(Map.of(), offset, topic.name(), keySchema, null, rows, null);
         new RecordKeys(key).addName(record.headers());
         if (topic.table() != null) {
             record.headers().add(topic.table());

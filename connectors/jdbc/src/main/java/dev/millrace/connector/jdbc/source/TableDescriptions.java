@@ -43,21 +43,28 @@ public final class TableDescriptions {
 
     private List<SourceRecord> all() {
         if (config.query != null) {
-            return List.of(describe(null, relations.ofQuery(config.query), config.topics.ofQuery()));
+            return List.of(records(null, relations.ofQuery(config.query), config.topics.ofQuery())
+                    .description(Map.of()));
         }
         Map<QualifiedName, String> found = config.listTables(relations);
         Inheritance inheritance = new Inheritance(config, relations, found, table -> false);
         List<QualifiedName> tables = inheritance.tables();
         definitions.onSearch(found, tables);
         Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(tables, config.tables);
-        return tables.stream()
-                .map(table -> describe(table, inheritance.relationOf(table), Objects.requireNonNull(topics.get(table))))
-                .toList();
+        List<SourceRecord> described = new ArrayList<>();
+        for (QualifiedName table : tables) {
+            Relation relation = inheritance.relationOf(table);
+            // The first row of a view may take as long as all of them.
+            boolean isEmpty = "TABLE".equals(found.get(table)) && !relations.hasRow(relation, "1 = 1");
+            described.add(records(table, relation, Objects.requireNonNull(topics.get(table)))
+                    .description(isEmpty ? Map.of("empty", true) : Map.of()));
+        }
+        return described;
     }
 
-    private SourceRecord describe(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
+    private RelationRecords records(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
         ScanPlanner planner = new ScanPlanner(config, relations.session().dialect(), table, relation);
         planner.plan(Instant.EPOCH); // A task may leave out a table that this refuses.
-        return RelationRecords.of(planner, topic, definitions).description();
+        return RelationRecords.of(planner, topic, definitions);
     }
 }
