@@ -29,8 +29,9 @@ class SourceMemoryTest {
     @ParameterizedTest
     @EnumSource(TestDatabase.class)
     void stays_within_a_small_heap(TestDatabase kind, @TempDir Path folder) throws IOException {
-        assertStaysWithinHeap(
-                kind, kind == TestDatabase.H2 ? "jdbc:h2:" + folder + "/wide;CACHE_SIZE=1024" : kind.newDatabase());
+        // H2's own compaction reads whole chunks, whose size follows from the heap of the JVM that has written them.
+        String embedded = "jdbc:h2:" + folder + "/wide;CACHE_SIZE=1024;AUTO_COMPACT_FILL_RATE=0";
+        assertStaysWithinHeap(kind, kind == TestDatabase.H2 ? embedded : kind.newDatabase());
     }
 
     @Test
@@ -61,6 +62,7 @@ class SourceMemoryTest {
                 .start();
         String output = new String(reader.getInputStream().readAllBytes(), UTF_8);
         assertThat(output)
+                .as(url)
                 .contains(
                         "by key: 140 rows, 36000000 characters",
                         "by time: 140 rows, 36000000 characters",
