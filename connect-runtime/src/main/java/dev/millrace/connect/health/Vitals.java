@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class Vitals {
     private volatile Call call = Call.PLUGIN;
     private volatile @Nullable Supplier<String> outage;
     private volatile LongSupplier waitingMs = () -> 0;
+    private volatile BooleanSupplier longWork = () -> false;
 
     /** Notes the error of a call that is tried again. */
     public void onSetback(String cause) {
@@ -98,6 +100,15 @@ public final class Vitals {
     /** Sets the part's own word on the age of its oldest request without an answer. */
     public void declareWaiting(LongSupplier ageMs) {
         waitingMs = ageMs;
+    }
+
+    /** Sets the part's own word on whether its system does work that may take hours, such as building an index. */
+    public void declareLongWork(BooleanSupplier ofPart) {
+        longWork = ofPart;
+    }
+
+    public boolean doesLongWork() {
+        return longWork.getAsBoolean();
     }
 
     /** Asks for an early commit, since only a commit shows that records have passed. */

@@ -39,6 +39,11 @@ class VitalsTest {
         metrics.addMetric(
                 metrics.metricName("waiting-ms", "", new LinkedHashMap<>()), (Gauge<Long>) (config, nowMs) -> 300L);
 
+        assertThat(vitals.doesLongWork()).isFalse();
+        metrics.addMetric(
+                metrics.metricName("long-work", "", new LinkedHashMap<>()), (Gauge<Integer>) (config, nowMs) -> 1);
+
+        assertThat(vitals.doesLongWork()).isTrue();
         assertThat(vitals.outage()).isEqualTo("down");
         assertThat(vitals.standstill(1_000).sinceMs()).isEqualTo(700);
 

@@ -97,6 +97,8 @@ final class HealthWatch {
         boolean starts = thread.state() == RunState.UNASSIGNED;
         Vitals.Call call = starts ? Vitals.Call.START : thread.vitals().call();
         boolean overdue = nowMs - sinceMs >= (starts ? START_MS_MAX : HealthState.STALL_MS);
-        return overdue && !(call == Vitals.Call.POLL && thread.sleeps()) ? new Standstill(call.cause(), sinceMs) : null;
+        boolean isExpected = (call == Vitals.Call.POLL && thread.sleeps())
+                || (call == Vitals.Call.PLUGIN && thread.vitals().doesLongWork());
+        return overdue && !isExpected ? new Standstill(call.cause(), sinceMs) : null;
     }
 }

@@ -10,13 +10,14 @@ import org.apache.kafka.common.metrics.PluginMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plugin's contact with its system, as the metrics {@code outage} and {@code waiting-ms}. They show a worker the retries and waits
+ * A plugin's contact with its system, as the metrics {@code outage}, {@code waiting-ms} and {@code long-work}. They show a worker the retries and waits
  * that no call of the worker meets, such as those of a reading thread. Each thread or other party has its own entry. Thread-safe.
  */
 public final class Contact {
 
     private final Map<Object, String> errors = new ConcurrentHashMap<>();
     private final Map<Object, Long> requestsNs = new ConcurrentHashMap<>();
+    private volatile boolean longWork;
 
     /**
      * Returns a contact that the worker sees, if it has metrics for plugins.
@@ -39,6 +40,12 @@ public final class Contact {
                     metrics.metricName(
                             "waiting-ms", "The age of the oldest request without an answer.", new LinkedHashMap<>()),
                     (Gauge<Long>) (config, nowMs) -> contact.waitingMs());
+            metrics.addMetric(
+                    metrics.metricName(
+                            "long-work",
+                            "1 while a call waits for work that may take hours, else 0.",
+                            new LinkedHashMap<>()),
+                    (Gauge<Integer>) (config, nowMs) -> contact.longWork ? 1 : 0);
         }
         return contact;
     }
@@ -65,6 +72,16 @@ public final class Contact {
     /** Ends the party's wait, whatever the outcome. */
     public void onRequestEnd(Object party) {
         requestsNs.remove(party);
+    }
+
+    /** Ends the party's wait, because its request may take hours. So may the worker's present call, until {@link #onCallEnd}. */
+    public void onLongWork(Object party) {
+        longWork = true;
+        onRequestEnd(party);
+    }
+
+    public void onCallEnd() {
+        longWork = false;
     }
 
     /** Returns an error that is being retried, or an empty text. */

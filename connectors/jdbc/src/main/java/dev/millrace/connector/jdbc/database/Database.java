@@ -174,7 +174,7 @@ public final class Database implements AutoCloseable {
         start(DEFINITIONS.writeLock(), handle -> {
                     Connection open = handle.getConnection();
                     int timeoutMs = open.getNetworkTimeout();
-                    contact.onRequestEnd(this);
+                    contact.onLongWork(this);
                     open.setNetworkTimeout(Runnable::run, timeoutMs == 0 ? 0 : Math.max(timeoutMs, DEFINITION_MS_MAX));
                     try {
                         work.useHandle(handle);

@@ -205,6 +205,8 @@ public final class Sink implements AutoCloseable {
         } catch (JdbiException e) {
             writer.forget();
             throw retry(e, clockMs.getAsLong() - startMs);
+        } finally {
+            database.contact().onCallEnd();
         }
         if (!waiting.isEmpty() || offsets != null || described != null) {
             // Kafka's worker calls an idle task once a minute.
@@ -223,6 +225,8 @@ public final class Sink implements AutoCloseable {
             }
         } catch (JdbiException e) {
             throw retry(e, 0);
+        } finally {
+            database.contact().onCallEnd();
         }
     }
 
