@@ -4,6 +4,7 @@ import static dev.millrace.connector.jdbc.Copy.execute;
 import static dev.millrace.connector.jdbc.Copy.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.jdbc.sink.Sink;
 import java.math.BigDecimal;
@@ -301,5 +302,23 @@ abstract class DescribedCopySuite {
         assertThat(copy.read().check()).isEmpty();
         copy.write();
         assertThat(copy.check()).isEmpty();
+    }
+
+    @Test
+    void a_foreign_key_that_the_copied_rows_break_is_listed() {
+        assumeTrue(kind != TestDatabase.SQLITE, "SQLite gets its keys before the load, and does not enforce them");
+        source("""
+                create table parents (id int primary key);
+                create table children (id int primary key, parent int, constraint to_parent foreign key (parent) references parents (id));
+                insert into parents values (1), (2);
+                insert into children values (1, 2)""");
+        copy.read().topics.get("parents").remove(1);
+        copy.write();
+
+        assertThat(rows("select * from children")).containsExactly("1 2");
+        assertThat(copy.warnings.lines())
+                .singleElement()
+                .asString()
+                .startsWith("Left out in the target: foreign key to_parent (");
     }
 }

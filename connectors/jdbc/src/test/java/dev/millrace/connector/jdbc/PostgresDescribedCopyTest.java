@@ -74,23 +74,6 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
-    void a_foreign_key_that_the_copied_rows_break_is_listed() {
-        source("""
-                create table parents (id int primary key);
-                create table children (id int primary key, parent int constraint to_parent references parents);
-                insert into parents values (1), (2);
-                insert into children values (1, 2)""");
-        copy.read().topics.get("parents").remove(1);
-        copy.write();
-
-        assertThat(rows("select * from children")).containsExactly("1 2");
-        assertThat(copy.warnings.lines())
-                .singleElement()
-                .asString()
-                .startsWith("Left out in the target: foreign key to_parent (");
-    }
-
-    @Test
     void tables_of_one_name_go_to_their_schemas() {
         source(
                 DEALS

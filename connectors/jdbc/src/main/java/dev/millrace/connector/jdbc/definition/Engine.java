@@ -187,6 +187,15 @@ public abstract class Engine {
         return false;
     }
 
+    /**
+     * Runs the statement that adds a foreign key.
+     *
+     * @param orphans a query for a row that breaks it
+     */
+    public void addForeignKey(Handle handle, String statement, String orphans) {
+        execute(handle, statement);
+    }
+
     /** Gives a column another type, which holds all its values. */
     public abstract void widen(Handle handle, TableName table, TableColumn column, String type);
 

@@ -267,6 +267,28 @@ final class MySqlEngine extends Engine {
         }
     }
 
+    /** With its own check, the server would copy the whole table for each key. It still gives the reason for a refusal. */
+    @Override
+    public void addForeignKey(Handle handle, String statement, String orphans) {
+        int checks = handle.select("SELECT @@foreign_key_checks")
+                .mapTo(Integer.class)
+                .one();
+        execute(
+                handle,
+                "SET foreign_key_checks = "
+                        + (handle.select(orphans)
+                                        .mapTo(Integer.class)
+                                        .findFirst()
+                                        .isPresent()
+                                ? 1
+                                : 0));
+        try {
+            execute(handle, statement);
+        } finally {
+            execute(handle, "SET foreign_key_checks = " + checks);
+        }
+    }
+
     /** MODIFY replaces all of a column's definition. */
     @Override
     public void widen(Handle handle, TableName table, TableColumn column, String type) {

@@ -105,6 +105,8 @@ final class PostgresEngine extends Engine {
               UNION ALL SELECT 'extension', extname, extnamespace, oid, 'pg_extension'::regclass FROM pg_extension
               UNION ALL SELECT 'privileges on schema', nspname, oid, oid, 'pg_namespace'::regclass FROM pg_namespace s
                 WHERE nspacl::text <> coalesce((SELECT initprivs::text FROM pg_init_privs WHERE objoid = s.oid AND classoid = 'pg_namespace'::regclass), '')
+              UNION ALL SELECT 'comment of schema', nspname, oid, oid, 'pg_namespace'::regclass FROM pg_namespace
+                WHERE obj_description(oid, 'pg_namespace') <> 'standard public schema'
               UNION ALL SELECT 'sequence', relname, relnamespace, oid, 'pg_class'::regclass FROM pg_class s WHERE relkind = 'S'
                 AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE refobjid = s.oid AND classid = 'pg_attrdef'::regclass)
               UNION ALL SELECT 'type', typname, typnamespace, oid, 'pg_type'::regclass FROM pg_type t

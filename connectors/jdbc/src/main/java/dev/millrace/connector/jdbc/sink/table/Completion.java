@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -206,9 +207,10 @@ public final class Completion {
         Catalog.Table parent = wanted == null ? null : parent(wanted);
         String reason = "";
         for (String name : names) {
-            String statement = wanted == null
-                    ? sql.add(constraint, name, table)
-                    : parent == null ? null : sql.addForeignKey(constraint, name, table, parent);
+            String own = wanted == null ? sql.add(constraint, name, table) : null;
+            HandleConsumer<SQLException> statement = parent != null
+                    ? sql.addForeignKey(constraint, name, table, parent)
+                    : own == null ? null : handle -> Engine.execute(handle, own);
             if (statement == null) {
                 break;
             }
@@ -243,7 +245,7 @@ public final class Completion {
     private Engine.Found read(Catalog.Table table) {
         AtomicReference<Engine.Found> found = new AtomicReference<>(Engine.Found.NOTHING);
         statements.attempt(handle -> found.set(engine.readAny(handle, table.name(), new Omissions())));
-        return found.get();
+        return Objects.requireNonNull(found.get());
     }
 
     private void moveSequences(TableNote note, Catalog.Table table) {

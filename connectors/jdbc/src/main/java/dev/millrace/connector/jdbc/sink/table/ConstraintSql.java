@@ -6,12 +6,15 @@ import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.Constraint;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,18 +96,28 @@ record ConstraintSql(Engine engine, boolean own) {
         return own && sql.matches("(?s)(" + start + ").*") && engine.fragments().isHarmless(sql) ? sql : null;
     }
 
-    /** Returns the statement for a foreign key; null if one of its columns is missing. */
+    /** Returns the work that adds a foreign key; null if one of its columns is missing. */
     @Nullable
-    String addForeignKey(Constraint key, String name, Catalog.Table table, Catalog.Table parent) {
-        List<TableColumn> columns = columns(key.columns(), table);
-        List<TableColumn> parentColumns =
-                columns(Objects.requireNonNull(key.parent()).columns(), parent);
-        return columns.isEmpty() || parentColumns.isEmpty()
-                ? null
-                : alter(
-                        table.name(),
-                        name,
-                        foreignKey(key, Dialect.names(columns), parent.name(), Dialect.names(parentColumns)));
+    HandleConsumer<SQLException> addForeignKey(Constraint key, String name, Catalog.Table table, Catalog.Table parent) {
+        List<String> columns = Dialect.names(columns(key.columns(), table));
+        List<String> parentColumns =
+                Dialect.names(columns(Objects.requireNonNull(key.parent()).columns(), parent));
+        if (columns.isEmpty() || columns.size() != parentColumns.size()) {
+            return null;
+        }
+        Dialect dialect = engine.dialect();
+        String orphans = "SELECT 1 FROM " + dialect.quote(table.name()) + " c WHERE "
+                + columns.stream()
+                        .map(column -> "c." + dialect.quote(column) + " IS NOT NULL AND ")
+                        .collect(Collectors.joining())
+                + "NOT EXISTS (SELECT 1 FROM " + dialect.quote(parent.name()) + " p WHERE "
+                + IntStream.range(0, columns.size())
+                        .mapToObj(i ->
+                                "p." + dialect.quote(parentColumns.get(i)) + " = c." + dialect.quote(columns.get(i)))
+                        .collect(Collectors.joining(" AND "))
+                + ") LIMIT 1";
+        return handle -> engine.addForeignKey(
+                handle, alter(table.name(), name, foreignKey(key, columns, parent.name(), parentColumns)), orphans);
     }
 
     String foreignKey(Constraint key, List<String> columns, TableName parent, List<String> parentColumns) {

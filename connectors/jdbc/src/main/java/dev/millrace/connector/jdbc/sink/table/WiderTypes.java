@@ -139,7 +139,7 @@ final class WiderTypes {
                                 || kind == Kind.FLOAT64
                                 || (isWhole && digits(narrow) <= FLOAT64_DIGITS));
             case TEXT, PADDED_TEXT ->
-                kind == wide.kind() || kind == Kind.PADDED_TEXT
+                (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
                         : wide.kind() == Kind.TEXT
                                 && (NUMBERS.contains(kind) || kind == Kind.ENUM || kind == Kind.JSON);
