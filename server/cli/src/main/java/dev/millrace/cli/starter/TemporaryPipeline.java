@@ -65,6 +65,7 @@ public final class TemporaryPipeline implements AutoCloseable {
             return TASK.matcher(line).lookingAt() ? ofTask(line) : line;
         }
         String text = line.substring(file.toString().length()).replaceFirst("^(:\\d+)?: ", "");
+        text = text.replaceFirst("^connector " + pipeline.name() + "-(target|sink): ", "TO: ");
         text = OTHER_KEY.matcher(text).replaceFirst("");
         text = KEY_WITH_OPTION.matcher(text).replaceAll("--$1");
         String typeOption = text.startsWith("sinks") ? "--to-type" : "--from-type";
