@@ -4,7 +4,7 @@ package dev.millrace.rows.table;
  * Numbers the new rows in a column.
  *
  * @param options in SQL
- * @param last the highest number that it has given; 0 if that is not known
+ * @param last the last number that it has given; 0 if that is not known
  */
 public record Sequence(Kind kind, String schema, String name, String options, long last) {
 

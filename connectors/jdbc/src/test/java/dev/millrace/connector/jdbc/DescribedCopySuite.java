@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -320,5 +322,15 @@ abstract class DescribedCopySuite {
                 .singleElement()
                 .asString()
                 .startsWith("Left out in the target: foreign key to_parent (");
+    }
+
+    @Test
+    void a_column_of_times_becomes_text_for_a_value_that_is_no_time() {
+        copy.add("t", 1, ConnectTypes.builder(LogicalType.MICRO_TIME).build(), 3_601_000_000L);
+        copy.add("t", 2, Schema.STRING_SCHEMA, "-999:00:00").write();
+
+        assertThat(rows("select v from t order by id"))
+                .satisfiesExactly(first -> assertThat(first).startsWith("01:00:01"), second -> assertThat(second)
+                        .isEqualTo("-999:00:00"));
     }
 }

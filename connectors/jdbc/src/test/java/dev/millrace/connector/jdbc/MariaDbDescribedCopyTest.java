@@ -59,4 +59,13 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
         assertThat(rows("select v from t order by id")).containsExactly("[1]", "[12345678901234567.89]");
         assertThat(rows("select v = 0.5 from u")).containsExactly("1");
     }
+
+    @Test
+    void a_zero_date_arrives() {
+        source(
+                "set sql_mode = '';\ncreate table t (id int primary key, v datetime not null default '0000-00-00 00:00:00');\ninsert into t (id) values (1)");
+        copy.run();
+
+        assertThat(rows("select concat(v) from t")).containsExactly("0000-00-00 00:00:00");
+    }
 }

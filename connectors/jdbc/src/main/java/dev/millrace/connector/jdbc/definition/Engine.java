@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -179,8 +180,9 @@ public abstract class Engine {
         return null;
     }
 
-    /** Makes the next number of a column's sequence higher than this one, unless it is. */
-    public abstract void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last);
+    /** Moves a column's sequence past these numbers, unless it is there. */
+    public abstract void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used);
 
     /** Adds a label to a type if that is one of these enums and lacks it. Returns whether it has. */
     public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes) {

@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.UUID;
 import org.jdbi.v3.core.Handle;
@@ -130,7 +131,9 @@ final class H2Engine extends Engine {
     }
 
     @Override
-    public void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last) {
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
+        long last = used.getMax();
         boolean isBehind = handle.select("""
                         SELECT IDENTITY_INCREMENT > 0 AND IDENTITY_BASE <= ? FROM INFORMATION_SCHEMA.COLUMNS
                         WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND COLUMN_NAME = ?""", last, table.parts().get(0), table.table(), column)

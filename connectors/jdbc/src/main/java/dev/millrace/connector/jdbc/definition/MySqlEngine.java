@@ -11,6 +11,7 @@ import dev.millrace.rows.table.Sequence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -258,7 +259,9 @@ final class MySqlEngine extends Engine {
 
     /** Inserts move the counter themselves. */
     @Override
-    public void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last) {
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
+        long last = used.getMax();
         if (last > sequence.last() && last < Long.MAX_VALUE) {
             Matcher next = NEXT_NUMBER.matcher(show(handle, table).options());
             if (!next.find() || Long.parseLong(next.group(1)) <= last) {

@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -108,7 +109,8 @@ final class PostgresEngine extends Engine {
               UNION ALL SELECT 'comment of schema', nspname, oid, oid, 'pg_namespace'::regclass FROM pg_namespace
                 WHERE obj_description(oid, 'pg_namespace') <> 'standard public schema'
               UNION ALL SELECT 'sequence', relname, relnamespace, oid, 'pg_class'::regclass FROM pg_class s WHERE relkind = 'S'
-                AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE refobjid = s.oid AND classid = 'pg_attrdef'::regclass)
+                AND NOT EXISTS (SELECT 1 FROM pg_depend JOIN pg_attrdef d ON d.oid = objid
+                  WHERE refobjid = s.oid AND classid = 'pg_attrdef'::regclass AND pg_get_expr(adbin, adrelid) ~ '^nextval[(].*::regclass[)]$')
               UNION ALL SELECT 'type', typname, typnamespace, oid, 'pg_type'::regclass FROM pg_type t
                 WHERE (typtype IN ('e', 'd', 'r') OR EXISTS (SELECT 1 FROM pg_class WHERE oid = typrelid AND relkind = 'c'))
                 AND (typtype = 'r' OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE refclassid = 'pg_type'::regclass AND refobjid IN (t.oid, t.typarray)
@@ -296,14 +298,16 @@ final class PostgresEngine extends Engine {
     }
 
     @Override
-    public void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last) {
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
         handle.select(
                         """
-                        SELECT setval(seqrelid, ?) FROM pg_sequence WHERE seqrelid = ?::regclass AND seqincrement > 0
-                          AND coalesce(pg_sequence_last_value(seqrelid), seqstart - 1) < ?""",
-                        last,
-                        qualified(sequence.schema().isEmpty() ? usualSchema() : sequence.schema(), sequence.name()),
-                        last)
+                        SELECT setval(seqrelid, last) FROM pg_sequence, LATERAL (SELECT CASE WHEN seqincrement > 0 THEN ? ELSE ? END) u (last)
+                        WHERE seqrelid = ?::regclass
+                          AND sign(last - coalesce(pg_sequence_last_value(seqrelid), seqstart - sign(seqincrement::numeric))) = sign(seqincrement::numeric)""",
+                        used.getMax(),
+                        used.getMin(),
+                        qualified(sequence.schema().isEmpty() ? usualSchema() : sequence.schema(), sequence.name()))
                 .mapTo(Long.class)
                 .list();
     }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -225,7 +226,9 @@ final class SqliteEngine extends Engine {
     }
 
     @Override
-    public void moveSequence(Handle handle, TableName table, String column, Sequence sequence, long last) {
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
+        long last = used.getMax();
         if (sequence.options().equals(AUTOINCREMENT)
                 && handle.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", last, table.table())
                         == 0) {

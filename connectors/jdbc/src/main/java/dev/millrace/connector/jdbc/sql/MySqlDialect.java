@@ -99,7 +99,8 @@ public final class MySqlDialect implements Dialect {
     @Override
     public List<String> setUp(ZoneId zone) {
         return List.of("SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4, sql_mode ="
-                + " CONCAT(REPLACE(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), 'EMPTY_STRING_IS_NULL', ''),"
+                + " CONCAT(REPLACE(REPLACE(REPLACE(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), 'EMPTY_STRING_IS_NULL', ''),"
+                + " 'NO_ZERO_DATE', ''), 'NO_ZERO_IN_DATE', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
     }
 

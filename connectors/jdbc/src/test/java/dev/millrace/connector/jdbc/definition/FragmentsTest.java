@@ -20,6 +20,7 @@ class FragmentsTest {
             strings = {
                 "'it''s; -- no comment'::text",
                 "now()",
+                "MATCH FULL ON DELETE SET NULL (a) DEFERRABLE",
                 "(ARRAY['a'::character varying(3), 'b'])::text[]",
                 "CHECK (((total)::numeric > (0)::numeric) AND (\"select\" ~ '^\\d+$'))",
                 "USING btree (lower(name) DESC NULLS LAST) WHERE (id > 0)",

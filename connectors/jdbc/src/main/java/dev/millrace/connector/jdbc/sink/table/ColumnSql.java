@@ -29,7 +29,9 @@ record ColumnSql(String start, String value, String required, List<Omitted> omit
             Engine engine, boolean own, Column column, ColumnDefinition definition, String plainType, String table) {
         String name = engine.dialect().quote(column.name()) + " ";
         String place = table + "." + column.name();
-        String required = definition.required() || !column.nullable() ? " NOT NULL" : "";
+        // Older servers of MySQL's kind would store the present time for null in a plain timestamp.
+        String optional = definition.type().startsWith("timestamp") ? " NULL" : "";
+        String required = definition.required() || column.key() ? " NOT NULL" : optional;
         Map<String, List<Omitted>> types = new LinkedHashMap<>();
         if (own && engine.fragments().isType(definition.type())) {
             if (engine.fragments().isType(definition.collation())) {

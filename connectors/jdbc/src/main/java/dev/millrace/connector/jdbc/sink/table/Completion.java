@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -277,16 +278,19 @@ public final class Completion {
     private void move(TableName table, String column, Sequence sequence, List<TableNote.Last> lasts) {
         Dialect dialect = engine.dialect();
         JdbiException refusal = statements.attempt(handle -> {
-            BigDecimal highest = handle.select(
-                            "SELECT COALESCE(MAX(" + dialect.quote(column) + "), 0) FROM " + dialect.quote(table))
-                    .mapTo(BigDecimal.class)
-                    .one();
-            long last = lasts.stream()
-                    .filter(each -> each.column().equalsIgnoreCase(column))
+            LongSummaryStatistics used = lasts.stream()
+                    .filter(each -> each.column().equalsIgnoreCase(column) && each.number() != 0)
                     .mapToLong(TableNote.Last::number)
-                    .reduce(highest.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue(), Math::max);
-            if (last > 0) {
-                engine.moveSequence(handle, table, column, sequence, last);
+                    .summaryStatistics();
+            for (String function : List.of("MIN", "MAX")) {
+                handle.select("SELECT " + function + "(" + dialect.quote(column) + ") FROM " + dialect.quote(table))
+                        .mapTo(BigDecimal.class)
+                        .findOne()
+                        .ifPresent(number -> used.accept(
+                                number.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()));
+            }
+            if (used.getCount() > 0) {
+                engine.moveSequence(handle, table, column, sequence, used);
             }
         });
         if (refusal != null) {

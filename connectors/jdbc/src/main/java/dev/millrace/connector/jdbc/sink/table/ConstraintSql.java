@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record ConstraintSql(Engine engine, boolean own) {
 
     private static final Pattern RULE =
-            Pattern.compile("ON (UPDATE|DELETE) (CASCADE|RESTRICT|NO ACTION|SET NULL|SET DEFAULT)");
+            Pattern.compile("ON (UPDATE|DELETE) (CASCADE|RESTRICT|NO ACTION|SET NULL|SET DEFAULT)(?! \\()");
 
     private static final int NAME_CHARACTERS_KEPT = 13;
 

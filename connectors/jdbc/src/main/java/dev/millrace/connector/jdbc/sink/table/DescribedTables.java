@@ -245,7 +245,9 @@ public final class DescribedTables {
         return ColumnSql.forms(engine, own, column, constant, type, table.table()).stream()
                 .anyMatch(form ->
                         statements.attempt("ALTER TABLE " + engine.dialect().quote(table) + " ADD COLUMN "
-                                        + (form.value().contains(" DEFAULT ") ? form.text() : form.start()))
+                                        + (form.value().contains(" DEFAULT ")
+                                                ? form.text()
+                                                : form.start() + (form.start().contains(" timestamp") ? " NULL" : "")))
                                 == null);
     }
 

@@ -214,6 +214,9 @@ final class TableCreation {
         for (Constraint each : defined.table().constraints()) {
             Constraint.Kind kind = each.kind();
             if (isTheKey(each)) {
+                if (each.sql().contains(" DEFERRABLE")) { // An upsert can't use such a key.
+                    omitted.add(new Omitted("deferral of primary key", each.name()));
+                }
                 continue;
             }
             boolean isKept = kind != Constraint.Kind.PRIMARY_KEY && (keepsConstraints || !kind.refusesRows());

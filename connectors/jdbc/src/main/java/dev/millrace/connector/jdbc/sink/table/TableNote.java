@@ -64,7 +64,7 @@ public record TableNote(
      */
     public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {}
 
-    /** The highest number that the source's sequence of a column has given. */
+    /** The last number that the source's sequence of a column has given. */
     public record Last(String column, long number) {}
 
     public record Omitted(String kind, String name) {}

@@ -6,9 +6,12 @@ import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.SqlTypes;
 import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.TimeText;
+import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -47,11 +50,22 @@ final class WiderTypes {
         if (column.kind() == Kind.ENUM && column.name().regionMatches(true, 0, "ENUM", 0, 4)) {
             return !column.name().contains("'" + value.toString().replace("'", "''") + "'");
         }
+        if (column.isTemporal()) {
+            return value instanceof String text && !Times.isInfinite(text) && !isTime(text);
+        }
         BigDecimal number = decimal(value);
         if (number == null || (column.kind() != Kind.WHOLE_NUMBER && column.kind() != Kind.BOOLEAN)) {
             return false;
         }
         return number.toBigInteger().bitLength() > valueBits(column) || (number.signum() < 0 && isUnsigned(column));
+    }
+
+    private static boolean isTime(String text) {
+        try {
+            return TimeText.parse(text) != null;
+        } catch (ValueException e) {
+            return false;
+        }
     }
 
     /**
@@ -142,7 +156,10 @@ final class WiderTypes {
                 (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
                         : wide.kind() == Kind.TEXT
-                                && (NUMBERS.contains(kind) || kind == Kind.ENUM || kind == Kind.JSON);
+                                && (NUMBERS.contains(kind)
+                                        || narrow.isTemporal()
+                                        || kind == Kind.ENUM
+                                        || kind == Kind.JSON);
             case ENUM -> kind == Kind.ENUM && labels(wide).containsAll(labels(narrow));
             case TIME, TIME_WITH_ZONE -> kind == wide.kind() && wide.scale() >= narrow.scale();
             case TIMESTAMP, TIMESTAMP_WITH_ZONE ->
