@@ -11,11 +11,13 @@ import dev.millrace.rows.table.TableDefinition;
 import dev.millrace.rows.type.LogicalType;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DefinedTableTest {
@@ -105,5 +107,17 @@ class DefinedTableTest {
                 .build();
 
         assertThat(DefinedTable.in(rows).table().name()).isEqualTo("deals");
+    }
+
+    @ParameterizedTest
+    @EnumSource(LogicalType.class)
+    void an_empty_table_may_have_a_key_of_any_type(LogicalType type) {
+        Schema key = ConnectTypes.builder(type).build();
+        Schema columns = SchemaBuilder.struct().field("id", key).build();
+
+        SourceRecord record = new TableDescription(columns, List.of("id")).toRecord(Map.of(), Map.of(), "t", key);
+
+        ConnectSchema.validateValue(key, record.key());
+        assertThat(TableDescription.isAllOf(record)).isTrue();
     }
 }

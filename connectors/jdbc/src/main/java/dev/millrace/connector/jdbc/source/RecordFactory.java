@@ -59,9 +59,10 @@ final class RecordFactory {
 
     /** Returns the record that stands for an empty table. */
     SourceRecord ofDefinition(Map<String, String> partition, Map<String, ?> offset, Schema columns) {
-        SourceRecord record = new SourceRecord(partition, offset, topic.name(), null, null);
+        SourceRecord record =
+                new TableDescription(columns, key).toRecord(partition, offset, topic.name(), keys.schemaFor(columns));
+        keys.addName(record.headers());
         addTableName(record);
-        record.headers().add(new TableDescription(columns, key).header());
         return record;
     }
 

@@ -31,17 +31,24 @@ final class RecordKeys {
         }
     }
 
+    /** Returns the schema of the keys of such rows; null if they have none. */
+    @Nullable
+    Schema schemaFor(Schema rows) {
+        SchemaBuilder struct = SchemaBuilder.struct();
+        fields.forEach(field -> struct.field(
+                field, DefinedTable.withoutDefinition(rows.field(field).schema())));
+        return fields.isEmpty()
+                ? null
+                : fields.size() == 1 ? struct.fields().get(0).schema() : struct.build();
+    }
+
     SchemaAndValue of(Struct value) {
         if (fields.isEmpty()) {
             return SchemaAndValue.NULL;
         }
         if (!value.schema().equals(valueSchema)) {
-            SchemaBuilder struct = SchemaBuilder.struct();
-            fields.forEach(field -> struct.field(
-                    field,
-                    DefinedTable.withoutDefinition(value.schema().field(field).schema())));
             valueSchema = value.schema();
-            keySchema = fields.size() == 1 ? struct.fields().get(0).schema() : struct.build();
+            keySchema = schemaFor(valueSchema);
         }
         if (fields.size() == 1) {
             return new SchemaAndValue(keySchema, value.get(fields.get(0)));
