@@ -158,7 +158,7 @@ class RoundTripTest {
             Map.entry("local_timestamp(6)", "[\"2024-03-10T02:30:00.000001\"]"),
             Map.entry("duration", "[\"PT-0.000001S\", \"PT2400H\"]"),
             Map.entry("bytes", "[\"\", \"AP8=\", \"+w==\"]"),
-            Map.entry("json", "[\" {\\\"a\\\": [1.50]} \", \"null\", \"-1\"]"));
+            Map.entry("json", "[\" {\\\"a\\\": [1.50]} \", \"null\", \"-1\", {\"a\": [1.50]}, -1]"));
 
     @Provide
     Arbitrary<String> types() {

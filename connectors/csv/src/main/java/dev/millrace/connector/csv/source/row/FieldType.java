@@ -62,6 +62,9 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
 
     private static Parse parser(String name, @Nullable TimeFormat time, NumberSymbols symbols) {
         ValueType type = ConnectTypes.valueType(TypeNames.builder(name));
+        if (name.matches("\\[+json]+")) { // Its documents are embedded, so a text among them is a document too.
+            return (schema, text) -> Objects.requireNonNull(ConnectValues.toConnect(schema, text));
+        }
         if (type == ValueType.ARRAY) {
             Parse elements = parser(name.substring(1, name.length() - 1), time, NumberSymbols.PLAIN);
             return (schema, text) -> list(elements, schema.valueSchema(), text);
