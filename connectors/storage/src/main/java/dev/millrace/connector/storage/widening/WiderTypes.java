@@ -87,6 +87,9 @@ public final class WiderTypes {
         if (isNumber(one) && isNumber(other)) {
             return number(first, second, both);
         }
+        if (both.contains(ValueType.BOOLEAN) && (isNumber(one) || isNumber(other))) {
+            return isNumber(one) ? first : second; // As 1 and 0.
+        }
         if (DATED.containsAll(both) || both.equals(Set.of(TIME)) || both.equals(Set.of(DURATION))) {
             return time(first, second, both);
         }
