@@ -1,0 +1,246 @@
+package dev.millrace.examples;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connector.jdbc.MariaDbServer;
+import dev.millrace.connector.jdbc.MySqlServer;
+import dev.millrace.connector.jdbc.PostgresServer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/** A database or a folder, which is written and read without Millrace: by its own driver, DuckDB or Jackson. */
+record End(End.Kind kind, String place) {
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    private static final String DUCKDB = "jdbc:duckdb:";
+
+    enum Kind {
+        POSTGRESQL,
+        MARIADB,
+        MYSQL,
+        SQLITE,
+        H2,
+        PARQUET,
+        CSV,
+        JSONL
+    }
+
+    static End create(Kind kind, Path path) throws IOException {
+        return new End(
+                kind,
+                switch (kind) {
+                    case POSTGRESQL -> PostgresServer.newDatabase();
+                    case MARIADB -> MariaDbServer.newDatabase();
+                    case MYSQL -> MySqlServer.newDatabase();
+                    case SQLITE -> "jdbc:sqlite:" + path + ".db";
+                    case H2 -> "jdbc:h2:" + path;
+                    default -> Files.createDirectory(path).toString();
+                });
+    }
+
+    boolean isDatabase() {
+        return place.startsWith("jdbc:");
+    }
+
+    private String format() {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the keys of a sink. */
+    String asSink() {
+        return isDatabase() ? "{url: \"" + place + "\"}" : "{path: \"" + place + "\", type: " + format() + "}";
+    }
+
+    /** Returns the lines of the sources that read these tables. */
+    String asSources(List<DrawnTable> tables) throws IOException {
+        if (isDatabase()) {
+            return "  shop: " + asSink() + "\n";
+        }
+        StringBuilder lines = new StringBuilder();
+        for (DrawnTable table : tables) {
+            String key = table.keys() == 0
+                    ? ""
+                    : ", key: " + JSON.writeValueAsString(table.names().subList(0, table.keys()));
+            lines.append(
+                    "  %s: {path: \"%s/%s/*.%s\"%s}\n".formatted(table.name(), place, table.name(), format(), key));
+        }
+        return lines.toString();
+    }
+
+    private String quote(String name) {
+        return kind == Kind.MARIADB || kind == Kind.MYSQL ? "`" + name + "`" : '"' + name + '"';
+    }
+
+    private String list(List<String> names) {
+        return names.stream().map(this::quote).collect(Collectors.joining(", "));
+    }
+
+    /** A folder gets a file with the narrow types, and one with the wide ones. */
+    void write(DrawnTable table, Random random) throws IOException, SQLException {
+        if (isDatabase()) {
+            try (Connection database = DriverManager.getConnection(place)) {
+                writeTable(database, table, random);
+            }
+            return;
+        }
+        Path folder = Files.createDirectory(Path.of(place, table.name()));
+        for (boolean isWide : List.of(false, true)) {
+            Path file = folder.resolve((isWide ? "b." : "a.") + format());
+            if (kind == Kind.JSONL) {
+                writeLines(file, table, isWide);
+                continue;
+            }
+            try (Connection duck = DriverManager.getConnection(DUCKDB)) {
+                execute(duck, "CREATE TABLE t (" + columns(table, isWide, "") + ")");
+                insert(duck, "t", table, table.half(isWide));
+                execute(duck, "COPY t TO '" + file + "'");
+            }
+        }
+    }
+
+    private String columns(DrawnTable table, boolean isWide, String ofLast) {
+        return table.columns().stream()
+                        .map(column ->
+                                quote(column.name()) + " " + (isWide ? column.type().wide : column.type().narrow))
+                        .collect(Collectors.joining(", "))
+                        .replace(
+                                " timestamp",
+                                kind == Kind.MARIADB || kind == Kind.MYSQL ? " datetime(6)" : " timestamp")
+                + ofLast;
+    }
+
+    /** PostgreSQL may have the table in partitions, and MySQL and MariaDB may hide its last column. */
+    private void writeTable(Connection database, DrawnTable table, Random random) throws SQLException {
+        boolean isSpecial = random.nextBoolean();
+        boolean hides = isSpecial && (kind == Kind.MARIADB || kind == Kind.MYSQL);
+        boolean divides = isSpecial && kind == Kind.POSTGRESQL;
+        String name = quote(table.name());
+        String key =
+                table.keys() == 0 ? "" : ", PRIMARY KEY (" + list(table.names().subList(0, table.keys())) + ")";
+        execute(
+                database,
+                "CREATE TABLE " + name + " (" + columns(table, true, hides ? " INVISIBLE" : "") + key + ")"
+                        + (divides
+                                ? " PARTITION BY HASH (" + quote(table.names().get(0)) + ")"
+                                : "")
+                        + (kind == Kind.MARIADB ? " CHARSET utf8mb4" : ""));
+        for (int part = 0; divides && part < 2; part++) {
+            execute(
+                    database,
+                    "CREATE TABLE " + quote(table.name() + part) + " PARTITION OF " + name
+                            + " FOR VALUES WITH (MODULUS 2, REMAINDER " + part + ")");
+        }
+        insert(database, name, table, table.rows());
+    }
+
+    /** Makes a table inherit from one with its first column. Returns that parent, which has a row of its own. */
+    DrawnTable addParent(DrawnTable child, Random random) throws SQLException {
+        DrawnTable parent = new DrawnTable(
+                "parent",
+                child.columns().subList(0, 1),
+                0,
+                List.of(List.of(child.columns().get(0).type().draw(random, true))));
+        try (Connection database = DriverManager.getConnection(place)) {
+            execute(database, "CREATE TABLE parent (" + columns(parent, true, "") + ")");
+            insert(database, "parent", parent, parent.rows());
+            execute(
+                    database,
+                    "CREATE TABLE " + quote(child.name()) + " (" + columns(child, true, "") + ") INHERITS (parent)");
+            insert(database, quote(child.name()), child, child.rows());
+        }
+        return parent;
+    }
+
+    private void insert(Connection database, String name, DrawnTable table, List<List<String>> rows)
+            throws SQLException {
+        boolean escapes = kind == Kind.MARIADB || kind == Kind.MYSQL;
+        for (List<String> row : rows) {
+            String values = row.stream()
+                    .map(text -> text == null
+                            ? "NULL"
+                            : "'" + text.replace("'", "''").replace("\\", escapes ? "\\\\" : "\\") + "'")
+                    .collect(Collectors.joining(", "));
+            execute(database, "INSERT INTO " + name + " (" + list(table.names()) + ") VALUES (" + values + ")");
+        }
+    }
+
+    private static void execute(Connection database, String sql) throws SQLException {
+        try (Statement statement = database.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static void writeLines(Path file, DrawnTable table, boolean isWide) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (List<String> row : table.half(isWide)) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            for (int i = 0; i < row.size(); i++) {
+                DrawnTable.Column column = table.columns().get(i);
+                members.put(
+                        column.name(),
+                        row.get(i) != null && column.type().isNumber(isWide) ? new BigDecimal(row.get(i)) : row.get(i));
+            }
+            lines.add(JSON.writeValueAsString(members));
+        }
+        Files.write(file, lines);
+    }
+
+    /** Returns the rows that a sink has written. */
+    List<List<String>> read(DrawnTable table) throws IOException, SQLException {
+        Path file = Path.of(place, table.name().replaceAll("\\W", "_") + "." + format());
+        List<List<String>> rows = new ArrayList<>();
+        if (kind == Kind.JSONL) {
+            for (String line : Files.readAllLines(file)) {
+                JsonNode members = JSON.readTree(line);
+                rows.add(table.names().stream()
+                        .map(members::required)
+                        .map(value -> value.isNull() ? null : value.asText())
+                        .toList());
+            }
+            return rows;
+        }
+        String from =
+                switch (kind) {
+                    case PARQUET -> "read_parquet('" + file + "')";
+                    case CSV ->
+                        "read_csv('" + file
+                                + "', all_varchar = true, header = true, delim = ',', quote = '\"', escape = '\"')";
+                    default -> quote(table.name());
+                };
+        try (Connection database = DriverManager.getConnection(isDatabase() ? place : DUCKDB);
+                Statement query = database.createStatement()) {
+            if (!isDatabase()) {
+                query.execute("SET TimeZone = 'UTC'");
+            }
+            String columns = table.names().stream()
+                    .map(name -> isDatabase() ? quote(name) : "CAST(" + quote(name) + " AS VARCHAR)")
+                    .collect(Collectors.joining(", "));
+            try (ResultSet found = query.executeQuery("SELECT " + columns + " FROM " + from)) {
+                while (found.next()) {
+                    List<String> row = new ArrayList<>();
+                    for (int i = 1; i <= table.columns().size(); i++) {
+                        row.add(found.getString(i));
+                    }
+                    rows.add(row);
+                }
+            }
+        }
+        return rows;
+    }
+}
