@@ -33,12 +33,13 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Each record has the topic, schemas and headers of a table's records, and neither key nor value. A check returns a line for each
- * problem; it is a warning for a table whose source offset is {@code {"empty": true}}. An instance asks each source once. One thread only.
+ * problem; it is a warning if it begins with "warning: ", or for a table whose source offset is {@code {"empty": true}}. An instance asks each source once. One thread only.
  */
 public final class TableCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableCheck.class);
     private static final String DESCRIBE = "describeTables";
+    private static final String WARNING = "warning: ";
     private static final String CHECK = "checkTables";
 
     private final ConfiguredPlugins plugins;
@@ -96,14 +97,21 @@ public final class TableCheck {
                         tables.addAll(tables(sourceConfig, config));
                     }
                 });
-                check(config, tables, false).forEach(line -> problems.add(Problem.error(reader, "", line)));
-                check(config, tables, true).forEach(line -> problems.add(Problem.warning(reader, line)));
+                check(config, tables, false).forEach(line -> problems.add(problem(reader, line, false)));
+                check(config, tables, true).forEach(line -> problems.add(problem(reader, line, true)));
             } catch (RuntimeException e) { // Plugins may throw anything, and the rows may still fit.
                 problems.add(Problem.warning(
                         reader, "its tables are not checked before the start: " + secrets.hide(reason(e))));
             }
         });
         return problems;
+    }
+
+    private static Problem problem(String reader, String line, boolean mayHaveNoRows) {
+        if (line.startsWith(WARNING)) {
+            return Problem.warning(reader, line.substring(WARNING.length()));
+        }
+        return mayHaveNoRows ? Problem.warning(reader, line) : Problem.error(reader, "", line);
     }
 
     /** Returns a source's tables as a reader gets them. A job picks its topics itself. */

@@ -9,6 +9,7 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
+import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.UserError;
@@ -141,10 +142,13 @@ public final class PipelineRun implements AutoCloseable {
             WorkerConfig worker =
                     MillraceServer.workerConfig(config, cluster == null ? "127.0.0.1:0" : cluster.bootstrapServers());
             Plugins plugins = classes.plugins(worker);
-            RunCheck.report(
-                    ConnectorCheck.beforeRun(worker, plugins, part.configs(), FoundTables::clashes),
-                    part.connectors(),
-                    console);
+            // The tasks warn of the same facts, and the run shows those.
+            try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
+                RunCheck.report(
+                        ConnectorCheck.beforeRun(worker, plugins, part.configs(), FoundTables::clashes),
+                        part.connectors(),
+                        console);
+            }
             RunReport report = inFolder(data, part, () -> server.start(config, plugins), untilDone);
             // The sink has released an embedded database by now, or shares its driver with the queries.
             return Summary.addTo(
