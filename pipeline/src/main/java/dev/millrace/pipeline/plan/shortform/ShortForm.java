@@ -159,7 +159,7 @@ public final class ShortForm {
         collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
         Expressions.addTo(draft);
         jobOutputs.addTo(draft, type, subscription).forEach(retention::addReadAgain);
-        if (!type.replacesByKey(draft)) {
+        if (!type.takesRepeats(draft)) {
             retention.addAppending(subscription);
         }
         if (type.namesTargetsByTopic(sink)) {
@@ -187,7 +187,7 @@ public final class ShortForm {
                     .error("the sink would write to the input of "
                             + source.writer().place() + ": " + remedy);
         });
-        type.hideTargets(sink.config(), input, source.draft());
+        type.prepareSource(sink.config(), input, source.draft());
         Endpoint origin = source.source().endpoint();
         if (!written.isEmpty() && own.containsAll(written) && !origin.config().containsKey("transforms")) {
             Expressions.columns(endpoint).forEach((column, place) -> {

@@ -70,6 +70,11 @@ final class JdbcSink implements SinkType {
         return !draft.isGiven("pk.mode") && !draft.isGiven("pk.fields");
     }
 
+    @Override
+    public boolean takesRepeats(Draft draft) {
+        return replacesByKey(draft) && draft.get("insert.mode").strip().equalsIgnoreCase("upsert");
+    }
+
     private static boolean canValidate(Draft draft) {
         EmbeddedUrl url = EmbeddedUrl.of(draft.get(DatabaseUrl.SETTING));
         Path file = url == null ? null : url.path();
@@ -78,7 +83,7 @@ final class JdbcSink implements SinkType {
     }
 
     @Override
-    public void hideTargets(Map<String, String> sink, Input input, Draft source) {
+    public void prepareSource(Map<String, String> sink, Input input, Draft source) {
         if (!(Types.ofSource(source.config()) instanceof JdbcSource type) || JdbcSource.isQuery(source.config())) {
             return;
         }

@@ -56,13 +56,18 @@ public interface SinkType {
         return false;
     }
 
+    /** Returns whether a record with a key may come twice, or be left out for a later one. */
+    default boolean takesRepeats(Draft draft) {
+        return replacesByKey(draft);
+    }
+
     /** Makes a sink that appends records keep only the last one of each key in these topics. Returns whether it does. */
     default boolean keepLastRows(List<String> topics, Draft draft) {
         return false;
     }
 
-    /** Keeps a source from finding the targets of a sink with this config among its input, where the type can. */
-    default void hideTargets(Map<String, String> sink, Input input, Draft source) {}
+    /** Has a source tell what a sink with this config needs, and not find that sink's targets among its input, where the type can. */
+    default void prepareSource(Map<String, String> sink, Input input, Draft source) {}
 
     /**
      * Returns the remedy if the sink would write to the input of a source.
