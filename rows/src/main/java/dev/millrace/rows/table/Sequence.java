@@ -18,7 +18,7 @@ public record Sequence(Kind kind, String schema, String name, String options, lo
         SHARED
     }
 
-    public Sequence withoutLast() {
-        return new Sequence(kind, schema, name, options, 0);
+    public Sequence withLast(long number) {
+        return new Sequence(kind, schema, name, options, number);
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
 import dev.millrace.connector.jdbc.source.SourceConfig;
+import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
 import dev.millrace.connector.support.Translation;
 import java.util.List;
@@ -24,7 +25,7 @@ public class JdbcSourceConnector extends SourceConnector {
     private Map<String, String> properties = Map.of();
 
     public JdbcSourceConnector() {
-        this(Translation.none(SourceConfig.DEFINITION));
+        this(Translation.none(SourceSettings.DEFINITION));
     }
 
     /** Creates a connector that takes the settings of another product's. */

@@ -333,4 +333,46 @@ abstract class DescribedCopySuite {
                 .satisfiesExactly(first -> assertThat(first).startsWith("01:00:01"), second -> assertThat(second)
                         .isEqualTo("-999:00:00"));
     }
+
+    @Test
+    void a_second_load_may_pass_through_rows_that_break_a_key() {
+        source(SHOP);
+        copy.run();
+        source(
+                "update customers set email = 'x@example.org' where id = 2;\nupdate customers set email = 'b@example.org' where id = 1;\n"
+                        + "update customers set email = 'a@example.org' where id = 2");
+        copy.source.offsets.clear();
+        copy.run();
+
+        assertThat(rows("select email from customers order by id")).containsExactly("b@example.org", "a@example.org");
+        assertShopWorks();
+        assertThat(copy.warnings.lines()).noneMatch(line -> line.contains("in the target"));
+    }
+
+    @Test
+    void a_key_that_the_rest_of_a_deleted_row_breaks_is_listed_until_that_row_is_gone() {
+        source(SHOP);
+        copy.run();
+        source("delete from orders where customer = 2;\n"
+                + "delete from customers where id = 2;\ninsert into customers (id, email) values (9, 'b@example.org')");
+        copy.source.offsets.clear();
+        copy.run();
+
+        assertThat(rows("select id from customers order by id")).containsExactly("1", "2", "9");
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.startsWith("Left out in the target: unique"));
+
+        target("delete from customers where id = 2;\ndelete from orders where customer = 2");
+        copy.write();
+        assertThatThrownBy(() -> target("update customers set email = 'same'")).isInstanceOf(JdbiException.class);
+    }
+
+    @Test
+    void a_copy_with_another_name_completes_the_tables_of_one_that_has_failed() {
+        source(SHOP);
+        copy.read().write(Sink.Host.JVM, task -> {});
+        copy.sink.put("name", "other");
+        copy.write();
+
+        assertShopWorks();
+    }
 }

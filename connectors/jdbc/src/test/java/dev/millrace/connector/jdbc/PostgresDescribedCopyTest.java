@@ -123,10 +123,10 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
                 "create type stage as enum ('new');\ncreate table t (id int primary key, v stage);\ninsert into t values (1, 'new')");
         copy.source.set("poll.interval.ms=10");
         copy.run();
-        source("alter type stage add value 'won';\ninsert into t values (2, 'won')");
+        source("alter type stage add value 'won' before 'new';\ninsert into t values (2, 'won')");
         copy.run();
 
-        assertThat(rows("select v, pg_typeof(v) from t order by id")).containsExactly("new stage", "won stage");
+        assertThat(rows("select v, pg_typeof(v) from t order by v")).containsExactly("won stage", "new stage");
     }
 
     @Test
@@ -137,5 +137,50 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
 
         assertThatThrownBy(copy.add("t", 2, Schema.INT64_SCHEMA, 1L << 40)::write)
                 .hasMessageContaining("out of range");
+    }
+
+    @Test
+    void sequences_that_were_set_or_that_number_text_are_moved_and_never_back() {
+        source("""
+                create sequence invoices;
+                create table t (id serial primary key, number text default nextval('invoices'));
+                create table u (id serial primary key);
+                insert into t default values;
+                insert into u default values;
+                alter sequence t_id_seq restart with 1000""");
+        target("create table u (id serial primary key);\nalter sequence u_id_seq restart with 700");
+        copy.run();
+
+        assertThat(rows("select nextval('t_id_seq'), nextval('invoices'), nextval('u_id_seq')"))
+                .containsExactly("1000 2 700");
+    }
+
+    @Test
+    void another_engine_gets_no_default_with_another_meaning() {
+        copy.close();
+        copy = new Copy(newDatabase(), TestDatabase.SQLITE.newDatabase());
+        source(
+                "create table t (a timestamp default current_date, b numeric default 2.7::int, c date default now()::date, d float8 default 1e3)");
+        copy.run();
+
+        assertThat(rows("select name from pragma_table_info('t') where dflt_value is not null"))
+                .containsExactly("c", "d");
+        assertThat(copy.warnings.lines()).containsExactly("Left out in the target: default of t.a, t.b.");
+    }
+
+    @Test
+    void a_column_takes_the_new_type_of_its_source_before_it_can_misread_a_value() {
+        source(
+                "create table t (id int primary key, d date, u uuid, at timestamp(0));\ninsert into t values (1, '2020-03-04', null, '2020-03-04 10:00')");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source("alter table t alter d type text, alter u type text, alter at type timestamptz;\n"
+                + "insert into t values (2, '01/02/2020', 'ABCDEF00ABCDEF00ABCDEF00ABCDEF00', null)");
+        copy.run();
+
+        assertThat(rows("select d, u, pg_typeof(at) from t order by id"))
+                .containsExactly(
+                        "2020-03-04 null timestamp with time zone",
+                        "01/02/2020 ABCDEF00ABCDEF00ABCDEF00ABCDEF00 timestamp with time zone");
     }
 }

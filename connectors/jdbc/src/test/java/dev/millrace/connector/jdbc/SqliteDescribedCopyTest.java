@@ -20,9 +20,9 @@ class SqliteDescribedCopyTest extends DescribedCopySuite {
                 create table [odd one] (id integer primary key autoincrement, -- it's a comment, (
                   name varchar(2) collate nocase, price decimal(4, 2) check (price > 0), anything, seen datetime default (datetime('now')));
                 create unique index by_name on [odd one] (lower(name) desc) where price > 1;
-                create table pairs (a text, b int, primary key (b, a)) strict, without rowid;
+                create table pairs (a any, b int, primary key (b, a collate nocase desc)) strict, without rowid;
                 insert into [odd one] values (1, 'Longer', 1.234, x'00', 'soon'), (9, 'x', 1, 1, null);
-                insert into pairs values ('a', 1);
+                insert into pairs values ('01', 1);
                 delete from [odd one] where id = 9""");
         copy.run();
 
@@ -31,6 +31,7 @@ class SqliteDescribedCopyTest extends DescribedCopySuite {
                 "select quote(price), quote(anything), seen from [odd one] where name = 'LONGER'",
                 "select wr, strict from pragma_table_list('pairs')",
                 "select name, partial from pragma_index_list('odd one')",
+                "select quote(a) from pairs",
                 "select * from sqlite_sequence")) {
             assertThat(rows(query)).isNotEmpty().isEqualTo(texts(copy.from, query));
         }
@@ -51,5 +52,28 @@ class SqliteDescribedCopyTest extends DescribedCopySuite {
         assertThat(rows("select quote(v) from seen order by v")).containsExactly("'007'", "'7'");
         assertThat(rows("select v from log")).containsExactly("007");
         assertThat(indexes("t")).contains("mine");
+    }
+
+    @Test
+    void keys_keep_their_deferral_and_their_collation() {
+        source("""
+                create table parents (id integer primary key, mail text, unique (mail collate nocase));
+                create table children (parent int references parents deferrable initially deferred)""");
+        copy.run();
+
+        target(
+                "pragma foreign_keys = on;\nbegin;\ninsert into children values (1);\ninsert into parents values (1, 'a');\ncommit");
+        assertThatThrownBy(() -> target("insert into parents values (2, 'A')")).hasMessageContaining("UNIQUE");
+    }
+
+    @Test
+    void a_copy_can_be_copied() {
+        source("create table t (id integer primary key autoincrement);\ninsert into t values (4)");
+        copy.run();
+
+        try (Copy again = new Copy(copy.sink.get("connection.url"), newDatabase())) {
+            again.run();
+            assertThat(texts(again.to, "select * from sqlite_sequence")).containsExactly("t 4");
+        }
     }
 }

@@ -184,8 +184,13 @@ public abstract class Engine {
     public abstract void moveSequence(
             Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used);
 
-    /** Adds a label to a type if that is one of these enums and lacks it. Returns whether it has. */
-    public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes) {
+    /**
+     * Adds a label to a type if that is one of these enums and lacks it. Returns whether it has.
+     *
+     * @param ofSource the types of the source's column, which tell the label's place
+     */
+    public boolean addLabel(
+            Handle handle, String type, String label, Set<String> ownTypes, List<ColumnDefinition.UserType> ofSource) {
         return false;
     }
 
@@ -196,6 +201,23 @@ public abstract class Engine {
      */
     public void addForeignKey(Handle handle, String statement, String orphans) {
         execute(handle, statement);
+    }
+
+    /** Returns the statement that drops a constraint. */
+    public String drop(TableName table, Constraint constraint) {
+        if (constraint.kind() == Constraint.Kind.UNIQUE_INDEX || !addsConstraints()) {
+            List<String> parts = new ArrayList<>(table.parts());
+            parts.set(parts.size() - 1, constraint.name());
+            return "DROP INDEX " + dialect.quote(new TableName(parts));
+        }
+        return "ALTER TABLE " + dialect.quote(table) + " DROP CONSTRAINT " + dialect.quote(constraint.name());
+    }
+
+    /** Returns whether a key or a check has refused a row. */
+    public boolean isOfConstraint(SQLException failure) {
+        return dialect.isDuplicateKey(failure)
+                || dialect.isForeignKeyViolation(failure)
+                || (String.valueOf(failure.getSQLState()).startsWith("23") && !dialect.isNullViolation(failure));
     }
 
     /** Gives a column another type, which holds all its values. */

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,9 @@ final class MySqlEngine extends Engine {
     /** Parentheses would make an expression of these. */
     private static final Pattern PLAIN_DEFAULT =
             Pattern.compile("(?i)-?[\\d.]+|current_timestamp(\\(\\d?\\))?|0x\\p{XDigit}+|[bx]'\\w*'");
+
+    /** The error by which an upsert spares another row, and that of MySQL's checks. */
+    private static final Set<Integer> OF_CONSTRAINT = Set.of(1242, 3819);
 
     private static final int INDEXED_CHARACTERS_MAX = 768;
     private static final int USUAL_CHARACTERS = 255;
@@ -95,7 +99,16 @@ final class MySqlEngine extends Engine {
             } else if (tokens.get(0).is("PERIOD") || tokens.get(0).is("VECTOR")) {
                 omissions.add(tokens.get(0).is("PERIOD") ? "period of" : "vector index of", table.table());
             } else {
-                constraints.add(constraint(item, tokens));
+                Constraint constraint = constraint(item, tokens);
+                if (tokens.get(tokens.size() - 1).text().contains("NOT ENFORCED")) {
+                    omissions.add("check", constraint.name());
+                    continue;
+                }
+                constraints.add(constraint);
+                if (constraint.parent() == null
+                        && !tokens.get(tokens.size() - 1).isGroup()) {
+                    omissions.add("options of", constraint.name().isEmpty() ? table.table() : constraint.name());
+                }
             }
         }
         Map.of("PARTITION BY", "partitioning of", "SYSTEM VERSIONING", "history of", " COMMENT=", "comments of")
@@ -105,6 +118,9 @@ final class MySqlEngine extends Engine {
                 .map(Map.Entry::getValue)
                 .sorted()
                 .forEach(kind -> omissions.add(kind, table.table()));
+        if (!shown.options().contains("ENGINE=InnoDB") || shown.options().contains("ROW_FORMAT=")) {
+            omissions.add("storage settings of", table.table());
+        }
         addAll(
                 handle.select(
                         "SELECT 'trigger', TRIGGER_NAME FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND EVENT_OBJECT_TABLE = ?",
@@ -119,6 +135,9 @@ final class MySqlEngine extends Engine {
         Map<String, String> clauses = clauses(sql, tokens);
         if (clauses.containsKey("GENERATED")) {
             omitted.accept("expression of generated column");
+        }
+        if (clauses.keySet().stream().anyMatch(clause -> clause.matches("/\\*!\\d+ SRID.*"))) {
+            omitted.accept("SRID of");
         }
         if (clauses.containsKey("COMMENT")) {
             omitted.accept("comment of");
@@ -290,6 +309,22 @@ final class MySqlEngine extends Engine {
         } finally {
             execute(handle, "SET foreign_key_checks = " + checks);
         }
+    }
+
+    @Override
+    public String drop(TableName table, Constraint constraint) {
+        String words =
+                switch (constraint.kind()) {
+                    case FOREIGN_KEY -> "FOREIGN KEY";
+                    case CHECK -> "CONSTRAINT";
+                    default -> "INDEX";
+                };
+        return "ALTER TABLE " + dialect.quote(table) + " DROP " + words + " " + dialect.quote(constraint.name());
+    }
+
+    @Override
+    public boolean isOfConstraint(SQLException failure) {
+        return super.isOfConstraint(failure) || OF_CONSTRAINT.contains(failure.getErrorCode());
     }
 
     /** MODIFY replaces all of a column's definition. */

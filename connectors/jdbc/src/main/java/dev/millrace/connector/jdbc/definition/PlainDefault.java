@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A default that all engines can hold: a constant, or the present time.
  *
  * @param text the constant; null for the time
+ * @param isDay whether only the date of the time counts
  */
-public record PlainDefault(@Nullable String text) {
+public record PlainDefault(@Nullable String text, boolean isDay) {
 
     private static final Pattern NOW = Pattern.compile(
             "(?i)(now|current_timestamp|localtimestamp|transaction_timestamp|current_date|curdate)(\\(\\d?\\))?|date(time)?\\('now'\\)");
@@ -27,15 +28,18 @@ public record PlainDefault(@Nullable String text) {
     public static @Nullable PlainDefault of(String sql) {
         String bare = withoutCasts(sql.strip());
         if (NOW.matcher(bare).matches()) {
-            return new PlainDefault(null);
+            return new PlainDefault(null, sql.matches("(?is).*(current_date|curdate|::date|date\\().*"));
         }
         if (NUMBER.matcher(bare).matches()) {
-            return new PlainDefault(bare);
+            return sql.matches("(?s).*\\..*::(\\w*int|numeric\\().*") ? null : new PlainDefault(bare, false);
+        }
+        if (bare.matches("b'[01]'")) {
+            return new PlainDefault(bare.substring(2, 3), false);
         }
         // A backslash is an escape in some engines. MySQL names the character set.
         List<Token> tokens = SqlTokens.of(bare.replaceFirst("^_\\w+'", "'"), QUOTES);
         boolean isText = tokens.size() == 1 && tokens.get(0).text().matches("(?s)'[^\\\\]*'");
-        return isText ? new PlainDefault(tokens.get(0).inside()) : null;
+        return isText ? new PlainDefault(tokens.get(0).inside(), false) : null;
     }
 
     private static String withoutCasts(String sql) {
@@ -57,7 +61,7 @@ public record PlainDefault(@Nullable String text) {
     public @Nullable String sql(Engine engine, ValueType type) {
         if (text == null) {
             return switch (type) {
-                case TIMESTAMP, LOCAL_TIMESTAMP -> engine.currentTimestamp();
+                case TIMESTAMP, LOCAL_TIMESTAMP -> isDay ? null : engine.currentTimestamp();
                 case DATE -> "(CURRENT_DATE)";
                 default -> null;
             };
@@ -68,7 +72,7 @@ public record PlainDefault(@Nullable String text) {
                     case BOOLEAN ->
                         text.matches("(?i)[01tf]|true|false") ? (Object) text.matches("(?i)1|t|true") : null;
                     case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL ->
-                        text.matches("-?\\d+(\\.\\d*)?") ? new BigDecimal(text) : null;
+                        text.matches("-?\\d+(\\.\\d*)?([eE][-+]?\\d{1,2})?") ? new BigDecimal(text) : null;
                     case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP ->
                         TIME.matcher(text).matches() ? text : null;
                     default -> null;

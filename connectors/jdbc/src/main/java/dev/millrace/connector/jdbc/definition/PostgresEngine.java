@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.ColumnDefinition.UserType;
 import dev.millrace.rows.table.Constraint;
@@ -14,14 +15,19 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The catalog of PostgreSQL, from version 12. Names in its SQL lack their schema if that is public. */
 final class PostgresEngine extends Engine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresEngine.class);
 
     private static final String COLUMNS = """
             SELECT a.attname, format_type(a.atttypid, a.atttypmod), a.atttypid,
@@ -34,7 +40,9 @@ final class PostgresEngine extends Engine {
               CASE WHEN a.attidentity = '' THEN 'AS ' || format_type(q.seqtypid, NULL) || ' ' ELSE '' END
                 || format('START WITH %s INCREMENT BY %s MINVALUE %s MAXVALUE %s CACHE %s', q.seqstart, q.seqincrement, q.seqmin, q.seqmax, q.seqcache)
                 || CASE WHEN q.seqcycle THEN ' CYCLE' ELSE '' END,
-              CASE WHEN has_sequence_privilege(s.oid, 'SELECT, USAGE') THEN pg_sequence_last_value(s.oid) END
+              CASE WHEN has_sequence_privilege(s.oid, 'SELECT, USAGE') THEN pg_sequence_last_value(s.oid) END,
+              CASE WHEN has_sequence_privilege(s.oid, 'SELECT') AND has_schema_privilege(n.oid, 'USAGE')
+                THEN format('SELECT last_value - %s FROM %I.%I WHERE NOT is_called AND last_value <> %s', q.seqincrement, n.nspname, s.relname, q.seqstart) END
             FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid
             LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
             LEFT JOIN LATERAL (
@@ -94,6 +102,15 @@ final class PostgresEngine extends Engine {
               UNION ALL SELECT 'inheritance of', c.relname FROM pg_inherits WHERE inhrelid = c.oid
               UNION ALL SELECT 'expression of generated column', c.relname || '.' || attname FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
               UNION ALL SELECT 'comments of', c.relname FROM pg_description WHERE classoid = 'pg_class'::regclass AND objoid = c.oid
+              UNION ALL SELECT 'comments of', c.relname FROM pg_description JOIN pg_depend p ON p.classid = classoid AND p.objid = objoid
+                WHERE p.refclassid = 'pg_class'::regclass AND p.refobjid = c.oid AND p.deptype IN ('a', 'i')
+              UNION ALL SELECT 'unreadable last number of sequence', s.relname FROM pg_depend p JOIN pg_class s ON s.oid = p.objid
+                WHERE p.classid = 'pg_class'::regclass AND p.refclassid = 'pg_class'::regclass AND p.refobjid = c.oid
+                  AND CASE WHEN s.relkind = 'S' THEN NOT has_sequence_privilege(s.oid, 'SELECT, USAGE') END
+              UNION ALL SELECT 'clustering of', c.relname FROM pg_index WHERE indrelid = c.oid AND indisclustered
+              UNION ALL SELECT CASE WHEN attacl IS NULL THEN 'storage settings of' ELSE 'privileges on' END, c.relname
+                FROM pg_attribute JOIN pg_type t ON t.oid = atttypid WHERE attrelid = c.oid AND attnum > 0 AND (attacl IS NOT NULL OR attstorage <> typstorage)
+              UNION ALL SELECT 'check', conname FROM pg_attribute JOIN pg_constraint ON contypid = atttypid WHERE attrelid = c.oid AND NOT convalidated
               UNION ALL SELECT 'privileges on', c.relname WHERE c.relacl IS NOT NULL
               UNION ALL SELECT 'storage settings of', c.relname WHERE c.reloptions IS NOT NULL OR c.relpersistence = 'u' OR c.reltablespace <> 0
               UNION ALL SELECT 'replica identity of', c.relname WHERE c.relkind IN ('r', 'p') AND c.relreplident <> 'd'
@@ -124,7 +141,9 @@ final class PostgresEngine extends Engine {
 
     private static final Pattern SEQUENCE_OPTIONS = Pattern.compile("[A-Za-z0-9 ]*+(?:-\\d[A-Za-z0-9 ]*+){0,5}");
 
-    private record Attribute(long type, Function<List<UserType>, ColumnDefinition> definition) {}
+    /** @param restarted a query for the last number of a sequence that has given none since it was set */
+    private record Attribute(
+            long type, @Nullable String restarted, Function<List<UserType>, ColumnDefinition> definition) {}
 
     PostgresEngine(Dialect dialect) {
         super("postgresql", dialect, new SqlTokens.Syntax("'\"", false));
@@ -140,7 +159,12 @@ final class PostgresEngine extends Engine {
         for (Attribute attribute : handle.select(COLUMNS, name)
                 .map((row, context) -> attribute(row))
                 .list()) {
-            columns.add(attribute.definition().apply(userTypes(handle, attribute.type())));
+            ColumnDefinition column = attribute.definition().apply(userTypes(handle, attribute.type()));
+            Sequence sequence = column.sequence();
+            Optional<Long> last = attribute.restarted() == null
+                    ? Optional.empty()
+                    : handle.select(attribute.restarted()).mapTo(Long.class).findFirst();
+            columns.add(sequence == null || last.isEmpty() ? column : column.with(sequence.withLast(last.get())));
         }
         addAll(handle.select(OMITTED, name), omissions);
         return new Found(
@@ -168,6 +192,7 @@ final class PostgresEngine extends Engine {
         String defaultValue = sequence == null ? text(row, 7) : "";
         return new Attribute(
                 row.getLong(3),
+                row.getString(13),
                 types -> new ColumnDefinition(
                         name, type, length, collation, required, defaultValue, "", sequence, types));
     }
@@ -304,21 +329,46 @@ final class PostgresEngine extends Engine {
                         """
                         SELECT setval(seqrelid, last) FROM pg_sequence, LATERAL (SELECT CASE WHEN seqincrement > 0 THEN ? ELSE ? END) u (last)
                         WHERE seqrelid = ?::regclass
-                          AND sign(last - coalesce(pg_sequence_last_value(seqrelid), seqstart - sign(seqincrement::numeric))) = sign(seqincrement::numeric)""",
+                          AND sign(last - coalesce(pg_sequence_last_value(seqrelid), nullif(?, 0), seqstart - sign(seqincrement::numeric))) = sign(seqincrement::numeric)""",
                         used.getMax(),
                         used.getMin(),
-                        qualified(sequence.schema().isEmpty() ? usualSchema() : sequence.schema(), sequence.name()))
+                        qualified(sequence.schema().isEmpty() ? usualSchema() : sequence.schema(), sequence.name()),
+                        sequence.last())
                 .mapTo(Long.class)
                 .list();
     }
 
     @Override
-    public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes) {
+    public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes, List<UserType> ofSource) {
         boolean lacksIt = ownTypes.contains(typeId(handle, type)) && lacksLabel(handle, type, label);
         if (lacksIt) {
-            execute(handle, "ALTER TYPE " + type + " ADD VALUE IF NOT EXISTS " + literal(label));
+            execute(
+                    handle,
+                    "ALTER TYPE " + type + " ADD VALUE IF NOT EXISTS " + literal(label)
+                            + place(handle, type, label, ofSource));
         }
         return lacksIt;
+    }
+
+    /** A source that runs may have read its types before the label came. */
+    private String place(Handle handle, String type, String label, List<UserType> ofSource) {
+        List<String> labels = ofSource.stream()
+                .filter(each -> each.sql().startsWith("AS ENUM (") && each.sql().endsWith(")"))
+                .flatMap(each -> SqlTokens.of(each.sql().substring("AS ENUM (".length()), syntax).stream())
+                .filter(token -> token.text().length() > 1)
+                .map(Token::inside)
+                .toList();
+        if (!labels.contains(label)) {
+            LOG.warn(
+                    "Enum {} gets a new label at its end; in the source it may have another place.",
+                    Printable.line(type));
+        }
+        return labels.stream()
+                .dropWhile(each -> !each.equals(label))
+                .filter(each -> !lacksLabel(handle, type, each))
+                .findFirst()
+                .map(next -> " BEFORE " + literal(next))
+                .orElse("");
     }
 
     private static boolean lacksLabel(Handle handle, String type, String label) {

@@ -11,10 +11,13 @@ import dev.millrace.rows.table.Sequence;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.ConnectionException;
@@ -64,7 +67,7 @@ final class SqliteEngine extends Engine {
                 .collect(Collectors.joining(" "))
                 .replace(" ,", ",");
         List<Constraint> constraints = new ArrayList<>(indexes(handle, name));
-        constraints.addAll(foreignKeys(handle, name));
+        Set<String> deferred = new HashSet<>();
         Map<String, String> collations = new HashMap<>();
         boolean counts = false;
         for (String item : SqlTokens.items(list.inside(), syntax)) {
@@ -83,6 +86,14 @@ final class SqliteEngine extends Engine {
                 } else if (tokens.get(i - 1).is("COLLATE")) {
                     collations.put(
                             tokens.get(0).name(), "COLLATE " + tokens.get(i).text());
+                } else if (tokens.get(i - 1).is("INITIALLY") && tokens.get(i).is("DEFERRED")) {
+                    int key = SqlTokens.indexOf(tokens, "FOREIGN");
+                    deferred.add((key < 0 ? tokens : tokens(tokens.get(key + 2).inside()))
+                            .get(0)
+                            .name()
+                            .toLowerCase(Locale.ROOT));
+                } else if (tokens.get(i - 1).is("ON") && tokens.get(i).is("CONFLICT")) {
+                    omissions.add("ON CONFLICT of", name);
                 } else if (tokens.get(i - 1).is("AS")) {
                     omissions.add(
                             "expression of generated column",
@@ -93,6 +104,7 @@ final class SqliteEngine extends Engine {
                                 && SqlTokens.indexOf(tokens(tokens.get(i).inside()), AUTOINCREMENT) >= 0);
             }
         }
+        constraints.addAll(foreignKeys(handle, name, deferred));
         addAll(
                 handle.select(
                         "SELECT 'trigger', name FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?", name),
@@ -154,10 +166,18 @@ final class SqliteEngine extends Engine {
                     index.unique() ? Constraint.Kind.UNIQUE_INDEX : Constraint.Kind.INDEX,
                     own.isEmpty() ? "" : index.name(),
                     isPlain ? columns : List.of(),
-                    own,
+                    own.isEmpty() ? withCollations(handle, index.name()) : own,
                     null));
         }
         return found;
+    }
+
+    /** Returns the columns of an index that a UNIQUE clause has made. */
+    private String withCollations(Handle handle, String index) {
+        return handle.select("SELECT name, coll FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno", index)
+                .map((row, context) -> dialect.quote(text(row, 1))
+                        + (text(row, 2).equals("BINARY") ? "" : " COLLATE " + dialect.quote(text(row, 2))))
+                .collect(Collectors.joining(", ", "(", ")"));
     }
 
     private static List<String> primaryKey(Handle handle, String table) {
@@ -166,8 +186,8 @@ final class SqliteEngine extends Engine {
                 .list();
     }
 
-    /** A key may spell its parent in any case, and need not name its columns. */
-    private static List<Constraint> foreignKeys(Handle handle, String table) {
+    /** A key may spell its parent in any case, and need not name its columns. A deferred one is known by its first column. */
+    private static List<Constraint> foreignKeys(Handle handle, String table, Set<String> deferred) {
         Map<Integer, List<Link>> keys = handle.select("""
                         SELECT k.id, coalesce((SELECT name FROM sqlite_master WHERE type = 'table' AND name = k."table" COLLATE NOCASE), k."table"),
                           k."from", k."to", trim(replace(replace('ON UPDATE ' || k.on_update || ' ON DELETE ' || k.on_delete,
@@ -188,7 +208,11 @@ final class SqliteEngine extends Engine {
                     Constraint.Kind.FOREIGN_KEY,
                     "",
                     key.stream().map(Link::column).toList(),
-                    first.rules(),
+                    (first.rules()
+                                    + (deferred.contains(first.column().toLowerCase(Locale.ROOT))
+                                            ? " DEFERRABLE INITIALLY DEFERRED"
+                                            : ""))
+                            .strip(),
                     new Constraint.Parent("", first.parent(), parentColumns)));
         }
         return found;

@@ -219,6 +219,12 @@ final class SinkWriter implements WaitingWriter {
         }
     }
 
+    private void suspendFor(Row row, Refusal refusal) {
+        if (tables.suspendConstraints(row.target().table(), refusal.failure())) {
+            throw new TablesChangedException();
+        }
+    }
+
     private void writeHalving(List<Item> items) {
         Refusal refusal = items.isEmpty() ? null : commit(items, false);
         if (refusal == null) {
@@ -300,6 +306,7 @@ final class SinkWriter implements WaitingWriter {
             throw new TablesChangedException();
         }
         growFor(record);
+        suspendFor(row, refusal);
         badRecords.setAside(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
     }
 
@@ -327,6 +334,7 @@ final class SinkWriter implements WaitingWriter {
             checkTables();
             refuse(row.record(), row.row(), refusal);
         } else if (overdue) {
+            suspendFor(row.row(), refusal);
             String reason =
                     Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
             badRecords.setAside(

@@ -20,22 +20,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
 
 /** The checked settings of a source connector or task. Immutable. */
 public final class SourceConfig extends AbstractConfig {
-
-    private static final String REPEATS = "repeat.keyed.rows";
-
-    public static final ConfigDef DEFINITION = new ConfigDef(SourceSettings.DEFINITION)
-            .define(
-                    REPEATS,
-                    ConfigDef.Type.BOOLEAN,
-                    false,
-                    ConfigDef.Importance.LOW,
-                    "For readers that replace rows by their key: whether rows may be sent again, as for a new column with a default.");
 
     /** The connector adds these two for each task. */
     private static final String TASK_INDEX = "task.index";
@@ -68,7 +57,7 @@ public final class SourceConfig extends AbstractConfig {
      * @throws ConfigException naming the setting and the remedy
      */
     public SourceConfig(Map<String, String> settings) {
-        super(DEFINITION, settings, false);
+        super(SourceSettings.DEFINITION, settings, false);
         connection = new ConnectionConfig(this);
         mode = Mode.valueOf(constant(SourceSettings.MODE));
         tables = new TableFilter(this, mode == Mode.AUTO);
@@ -205,7 +194,7 @@ public final class SourceConfig extends AbstractConfig {
 
     /** Returns whether a row with a key may be sent again, though it has not changed. */
     boolean repeatsKeyedRows() {
-        return getBoolean(REPEATS);
+        return getBoolean(SourceSettings.REPEATS);
     }
 
     /** Returns whether the values decide the types of columns that have no exact one. */

@@ -45,6 +45,7 @@ public final class SourceSettings {
     static final String TOPIC_PREFIX = "topic.prefix";
     static final String TOPIC_FORMAT = "topic.name.format";
     static final String TABLE_HEADER = "table.name.header";
+    static final String REPEATS = "repeat.keyed.rows";
     static final String TABLE_DESCRIPTION = "table.description";
     static final String TABLE_DEFINITIONS = "table.definition.header";
     static final String MIXED_TYPES = "mixed.types";
@@ -242,13 +243,19 @@ public final class SourceSettings {
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.LOW,
-                        "Whether a table's columns travel in a header, so that the JDBC sink creates empty tables too. An empty table then has one record without key and value.")
+                        "Whether a table's columns travel in a header, so that the JDBC sink creates empty tables too. An empty table then has one record without a value.")
                 .define(
                         TABLE_DESCRIPTION,
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.LOW,
                         "Whether the schema of a table's rows tells its own types, defaults, keys, indexes and sequences, for the JDBC sink.")
+                .define(
+                        REPEATS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "For readers that replace rows by their key: whether rows may be sent again, as for a new column with a default.")
                 .define(
                         MIXED_TYPES,
                         ConfigDef.Type.BOOLEAN,
@@ -296,7 +303,7 @@ public final class SourceSettings {
                                 .map(Enum::name)
                                 .toArray(String[]::new)),
                         Importance.LOW,
-                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, micros_local_datetime_string (in db.timezone, without a zone), and the same with nanos; exact changes no date or time; exact_local also keeps timestamps without a zone local.");
+                        "The type of moments: connect_logical has milliseconds; micros_long, micros_string, micros_iso_datetime_string, micros_local_datetime_string (in db.timezone, without a zone), and the same with nanos; exact changes no date or time; exact_local also keeps timestamps without a zone local, and exact_local_zero_null also turns zero dates into null.");
     }
 
     private static ConfigDef polling(ConfigDef definition) {

@@ -124,8 +124,7 @@ final class TableDefinitions {
     /** The last number of a table that is followed would give it a new schema at each start. */
     private ColumnDefinition kept(TableName table, ColumnDefinition column) {
         Sequence sequence = column.sequence();
-        ColumnDefinition kept =
-                sequence != null && config.isIncremental() ? column.with(sequence.withoutLast()) : column;
+        ColumnDefinition kept = sequence != null && config.isIncremental() ? column.with(sequence.withLast(0)) : column;
         if (engine.fragments().isHarmless(column.defaultValue())) {
             return kept;
         }

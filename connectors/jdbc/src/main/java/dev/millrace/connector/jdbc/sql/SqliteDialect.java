@@ -81,7 +81,8 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String columnsQuery() {
         return """
-                SELECT name, type, NOT "notnull", dflt_value IS NOT NULL, hidden > 1, FALSE, pk > 0
+                SELECT name, CASE WHEN type = 'ANY' AND (SELECT max(strict) FROM pragma_table_list(?2)) THEN '' ELSE type END,
+                  NOT "notnull", dflt_value IS NOT NULL, hidden > 1, FALSE, pk > 0
                 FROM pragma_table_xinfo(?2, COALESCE(?1, 'main')) WHERE hidden <> 1 ORDER BY cid""";
     }
 

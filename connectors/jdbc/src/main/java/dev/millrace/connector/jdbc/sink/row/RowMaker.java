@@ -10,7 +10,6 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
-import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -62,9 +62,15 @@ public final class RowMaker {
      * A shape with its table.
      *
      * @param inputs one for each column of the target
+     * @param own the source's columns, if it is of this engine
+     * @param isBehind whether one of these has a wider type than its target
      */
     private record Mapping(
-            Target target, List<Input> inputs, @Nullable Input keyInValue) {}
+            Target target,
+            List<Input> inputs,
+            @Nullable Input keyInValue,
+            Map<String, ColumnDefinition> own,
+            boolean isBehind) {}
 
     private final RowRules rules;
     private final Tables tables;
@@ -91,6 +97,9 @@ public final class RowMaker {
     public Row make(SinkRecord record) throws RowException {
         Mapping mapping = mapping(record);
         Target target = mapping.target();
+        if (mapping.isBehind()) {
+            throw new RowException("table " + target.table() + " needs the wider types of its source");
+        }
         @Nullable Object[] values = new Object[mapping.inputs().size()];
         boolean whole = true;
         for (int i = 0; i < values.length; i++) {
@@ -185,14 +194,11 @@ public final class RowMaker {
         }
         try {
             Mapping mapping = mapping(record);
-            DefinedTable defined = DescribedTables.definedIn(record);
-            Map<String, ColumnDefinition> own =
-                    defined != null && described.isOwn(defined) ? defined.columns() : Map.of();
             for (int i = 0; i < mapping.inputs().size(); i++) {
                 if (tables.mayGrow(
                                 mapping.target().table(),
                                 mapping.target().columns().get(i))
-                        && grow(described.growth(), record, mapping, i, own)) {
+                        && grow(described.growth(), record, mapping, i)) {
                     return true;
                 }
             }
@@ -202,15 +208,10 @@ public final class RowMaker {
         return false;
     }
 
-    private boolean grow(
-            ColumnGrowth growth, SinkRecord record, Mapping mapping, int index, Map<String, ColumnDefinition> own)
-            throws ValueException {
+    private boolean grow(ColumnGrowth growth, SinkRecord record, Mapping mapping, int index) throws ValueException {
         Input input = mapping.inputs().get(index);
         TableColumn column = mapping.target().columns().get(index);
         Object given = input.source().value(record);
-        if (given == null) {
-            return false;
-        }
         boolean isLoss = false;
         boolean isRefused = false;
         try {
@@ -220,15 +221,14 @@ public final class RowMaker {
         } catch (ValueException e) {
             isRefused = true;
         }
-        Object value =
-                ValueText.isNested(given) ? given : Objects.requireNonNull(ConnectValues.toJava(input.schema(), given));
+        Object value = ValueText.isNested(given) ? given : ConnectValues.toJava(input.schema(), given);
         ColumnGrowth.Need need = new ColumnGrowth.Need(
                 column,
                 input.column(),
                 value,
                 isRefused,
                 isLoss,
-                own.get(input.column().name()));
+                mapping.own().get(input.column().name()));
         List<Column> keys =
                 mapping.inputs().stream().map(Input::column).filter(Column::key).toList();
         return growth.grow(mapping.target().table(), need, keys);
@@ -317,6 +317,12 @@ public final class RowMaker {
         if (rules.action() == Row.Action.UPSERT && !deletes && all.keys() > 0) {
             tables.requireUniqueKey(target);
         }
-        return new Mapping(target, inputs, shape.keyInValue());
+        Map<String, ColumnDefinition> own = tables.ownColumns(shape.record());
+        boolean isBehind = IntStream.range(0, columns.size())
+                .anyMatch(i -> tables.isBehind(
+                        target.table(),
+                        columns.get(i),
+                        own.get(inputs.get(i).column().name())));
+        return new Mapping(target, inputs, shape.keyInValue(), own, isBehind);
     }
 }

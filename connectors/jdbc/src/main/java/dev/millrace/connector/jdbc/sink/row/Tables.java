@@ -12,6 +12,9 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,8 +90,27 @@ public final class Tables {
         return rules.evolves() ? described : null;
     }
 
+    /** Returns the columns of a record's source, if that is of this engine. */
+    Map<String, ColumnDefinition> ownColumns(SinkRecord record) throws RowException {
+        try {
+            DefinedTable defined = described == null ? null : DescribedTables.definedIn(record);
+            return described != null && defined != null && described.isOwn(defined) ? defined.columns() : Map.of();
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
+    }
+
+    boolean isBehind(TableName table, TableColumn column, @Nullable ColumnDefinition ofSource) {
+        return rules.evolves() && described != null && described.growth().isBehind(table, column, ofSource);
+    }
+
     boolean mayGrow(TableName table, TableColumn column) {
         return rules.evolves() && described != null && described.growth().mayGrow(table, column);
+    }
+
+    /** Returns whether it has dropped constraints of its own that may have refused a row. They come back after the load. */
+    public boolean suspendConstraints(TableName table, SQLException refusal) {
+        return described != null && described.suspendConstraints(table, refusal);
     }
 
     /** Returns whether a table's columns may lose their NOT NULL. */

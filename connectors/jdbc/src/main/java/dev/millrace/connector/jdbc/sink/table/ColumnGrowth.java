@@ -31,7 +31,7 @@ public final class ColumnGrowth {
      * A value that a row has for a column.
      *
      * @param field the column as the row would make it
-     * @param value in Java's class
+     * @param value in Java's class; null if the row has none
      * @param isRefused whether the sink's own conversion refuses it
      * @param isChanged whether that takes it changed, once the column is known not to grow
      * @param definition the source's, if it is of this engine
@@ -39,7 +39,7 @@ public final class ColumnGrowth {
     public record Need(
             TableColumn column,
             Column field,
-            Object value,
+            @Nullable Object value,
             boolean isRefused,
             boolean isChanged,
             @Nullable ColumnDefinition definition) {}
@@ -66,10 +66,10 @@ public final class ColumnGrowth {
         makers.clear();
     }
 
-    /** Returns the parts of a table that any connector has made; null if there are none. */
+    /** Returns the note of a connector that has made a table; null without one. */
     @Nullable
-    Made made(TableName table) {
-        return makers(table).stream().map(TableNote::made).findFirst().orElse(null);
+    TableNote maker(TableName table) {
+        return makers(table).stream().findFirst().orElse(null);
     }
 
     private List<TableNote> makers(TableName table) {
@@ -97,6 +97,17 @@ public final class ColumnGrowth {
         return !fixed.contains(List.of(table, column.name())) && made(table, column) != null;
     }
 
+    /** Returns whether the source's column has got a wider type. The old one could take new values for others, as a date does 01/02/2020. */
+    public boolean isBehind(TableName table, TableColumn column, @Nullable ColumnDefinition ofSource) {
+        MadeColumn made = ofSource == null || !mayGrow(table, column) ? null : made(table, column);
+        return made != null
+                && ofSource != null
+                && !made.sourceType().isEmpty()
+                && !ofSource.type().equals(made.sourceType())
+                && engine.fragments().isType(ofSource.type())
+                && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
+    }
+
     /** Notes a column that the sink has added or widened. */
     void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
         String id = statements.database().call(handle -> engine.tableId(handle, note.name()));
@@ -117,30 +128,36 @@ public final class ColumnGrowth {
         if (made == null) {
             return false;
         }
-        if (addLabels(column.type(), need.value())) {
+        Object value = need.value();
+        if (value != null
+                && addLabels(
+                        column.type(),
+                        value,
+                        need.definition() == null
+                                ? List.of()
+                                : need.definition().userTypes())) {
             return true;
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
-        boolean follows = !ofSource.isEmpty()
-                && !ofSource.equals(made.sourceType())
-                && engine.fragments().isType(ofSource)
-                && types.holds(engine.dialect().types().existing(ofSource), column.type());
+        boolean follows = isBehind(table, column, need.definition());
         // A JSON column is kept for the source's own, and so is any whose document is malformed.
-        boolean needsMore = column.type().kind() == ColumnType.Kind.JSON
-                ? need.isChanged() && made.sourceType().isEmpty()
-                : need.isRefused() || need.isChanged() || types.isBeyond(column.type(), need.value());
-        String wider =
-                follows ? ofSource : needsMore ? types.of(column.type(), need.field(), keys, need.value()) : null;
+        boolean needsMore = value != null
+                && (column.type().kind() == ColumnType.Kind.JSON
+                        ? need.isChanged() && made.sourceType().isEmpty()
+                        : need.isRefused() || need.isChanged() || types.isBeyond(column.type(), value));
+        String wider = follows
+                ? ofSource
+                : needsMore && value != null ? types.of(column.type(), need.field(), keys, value) : null;
         if (wider != null && widen(table, column, wider, ofSource)) {
             return true;
         }
         return (wider != null || need.isChanged()) && fixed.add(List.of(table, column.name()));
     }
 
-    private boolean addLabels(ColumnType type, Object value) {
+    private boolean addLabels(ColumnType type, Object value, List<ColumnDefinition.UserType> ofSource) {
         ColumnType element = type.element();
         if (element != null && value instanceof List<?> list) {
-            return list.stream().filter(Objects::nonNull).anyMatch(each -> addLabels(element, each));
+            return list.stream().filter(Objects::nonNull).anyMatch(each -> addLabels(element, each, ofSource));
         }
         Set<String> own = type.kind() == ColumnType.Kind.OTHER && value instanceof String
                 ? notes.all()
@@ -150,7 +167,8 @@ public final class ColumnGrowth {
                 : Set.of();
         AtomicBoolean added = new AtomicBoolean();
         return !own.isEmpty()
-                && statements.attempt(handle -> added.set(engine.addLabel(handle, type.name(), value.toString(), own)))
+                && statements.attempt(handle ->
+                                added.set(engine.addLabel(handle, type.name(), value.toString(), own, ofSource)))
                         == null
                 && added.get();
     }

@@ -39,7 +39,9 @@ record ColumnSql(String start, String value, String required, List<Omitted> omit
             }
             types.putIfAbsent(definition.type(), List.of(new Omitted("collation of", place)));
         }
-        types.putIfAbsent(plainType, own ? List.of(new Omitted("type of", place)) : List.of());
+        boolean losesAny = own || !definition.collation().isEmpty();
+        types.putIfAbsent(
+                plainType, losesAny ? List.of(new Omitted(own ? "type of" : "collation of", place)) : List.of());
         List<ColumnSql> forms = new ArrayList<>();
         types.forEach((type, ofType) -> values(engine, own, column, definition, place)
                 .forEach((value, ofValue) -> forms.add(new ColumnSql(

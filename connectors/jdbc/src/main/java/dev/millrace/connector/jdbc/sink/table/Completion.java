@@ -4,28 +4,17 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.TableColumn;
-import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
-import dev.millrace.rows.table.Sequence;
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +41,20 @@ public final class Completion {
     private final Omissions omissions = new Omissions();
     private final Set<String> warnings = new HashSet<>();
 
-    /** The numbers of the sources' sequences, by the name of each note whose table this task has written. */
-    private final Map<String, List<TableNote.Last>> written = new HashMap<>();
+    private final Sequences sequences;
 
-    /** The tables that are known to have no sequence. */
-    private final Set<TableName> withoutSequences = new HashSet<>();
+    /** A table's constraints that are left, and those that it has got. */
+    private record Work(TableNote note, Catalog.Table table, List<Constraint> left, List<Constraint> added) {
+
+        void onAdded(Constraint constraint, String name) {
+            left.remove(constraint);
+            Constraint named = new Constraint(
+                    constraint.kind(), name, constraint.columns(), constraint.sql(), constraint.parent());
+            if (constraint.kind().refusesRows() && !added.contains(named)) {
+                added.add(named);
+            }
+        }
+    }
 
     private @Nullable Long roundStartMs;
     private long roundRecords;
@@ -67,10 +65,11 @@ public final class Completion {
         this.database = statements.database();
         this.engine = statements.engine();
         this.notes = notes;
+        this.sequences = new Sequences(statements, omissions);
     }
 
-    void onWritten(TableNote note, List<TableNote.Last> sequences) {
-        written.merge(note.origin().name(), sequences, (before, now) -> now.isEmpty() ? before : now);
+    void onWritten(TableNote note, List<TableNote.Last> lasts) {
+        sequences.onWritten(note, lasts);
     }
 
     public void onRecords(int count) {
@@ -108,34 +107,31 @@ public final class Completion {
         Map<TableNote, Catalog.Table> due = new LinkedHashMap<>();
         for (TableNote note : notes.own()) {
             boolean isDue =
-                    (note.pending() != null && topics.contains(note.origin().topic()))
-                            || written.containsKey(note.origin().name());
+                    (note.pending() != null && topics.contains(note.origin().topic())) || sequences.isWritten(note);
             Catalog.Table table = isDue && hasWork(note) ? statements.find(note.name()) : null;
             if (table != null) {
                 due.put(note, table);
             }
         }
-        Map<TableNote, List<Constraint>> left = new HashMap<>();
+        Map<TableNote, Work> works = new LinkedHashMap<>();
         due.forEach((note, table) -> {
-            boolean adds = topics.contains(note.origin().topic());
-            left.put(
-                    note,
-                    add(
-                            note,
-                            table,
-                            constraints(note),
-                            each -> adds
-                                    && each.parent() == null
-                                    && (isLoaded || !each.kind().refusesRows())));
-            moveSequences(note, table);
-        });
-        due.forEach((note, table) -> store(
-                note,
+            Work work =
+                    new Work(note, table, new ArrayList<>(constraints(note)), new ArrayList<>(note.addedConstraints()));
+            works.put(note, work);
+            if (topics.contains(note.origin().topic())) {
                 add(
-                        note,
-                        table,
-                        left.getOrDefault(note, List.of()),
-                        each -> isLoaded && topics.contains(note.origin().topic()))));
+                        work,
+                        each -> each.parent() == null
+                                && (isLoaded || !each.kind().refusesRows()));
+            }
+            sequences.move(note, table);
+        });
+        for (Work work : works.values()) {
+            if (isLoaded && topics.contains(work.note().origin().topic())) {
+                add(work, each -> each.parent() != null);
+            }
+            store(work);
+        }
         isComplete = isLoaded;
         String list = omissions.take();
         if (list != null && warnings.add(list)) {
@@ -145,7 +141,7 @@ public final class Completion {
 
     private boolean hasWork(TableNote note) {
         return note.pending() != null
-                || !withoutSequences.contains(note.name())
+                || sequences.mayBeIn(note.name())
                 || note.filled() != statements.hasRows(note.name());
     }
 
@@ -161,142 +157,79 @@ public final class Completion {
                 : pending.constraints();
     }
 
-    private void store(TableNote note, List<Constraint> left) {
+    private void store(Work work) {
+        TableNote note = work.note();
         TableNote.Pending pending = note.pending();
-        if (pending != null) {
-            pending.omitted().forEach(each -> omissions.add(each.kind(), each.name()));
+        if (pending == null) {
+            notes.put(note.with(statements.hasRows(note.name()), null));
+            return;
         }
-        notes.put(note.with(
-                statements.hasRows(note.name()),
-                pending == null || left.isEmpty()
-                        ? null
-                        : new TableNote.Pending(pending.engine(), left, List.of(), List.of())));
+        pending.omitted().forEach(each -> omissions.add(each.kind(), each.name()));
+        notes.put(note.with(new TableNote.Added(
+                        pending.constraints().isEmpty() && note.added() != null
+                                ? note.added().engine()
+                                : pending.engine(),
+                        List.copyOf(work.added())))
+                .with(
+                        statements.hasRows(note.name()),
+                        work.left().isEmpty()
+                                ? null
+                                : new TableNote.Pending(
+                                        pending.engine(), List.copyOf(work.left()), List.of(), List.of())));
     }
 
-    /** Adds the chosen constraints, and returns those that are left for later. A foreign key that fails is tried again after more rows. */
-    private List<Constraint> add(
-            TableNote note, Catalog.Table table, List<Constraint> all, Predicate<Constraint> chosen) {
-        if (all.stream().noneMatch(chosen)) {
-            return all;
+    private void add(Work work, Predicate<Constraint> chosen) {
+        List<Constraint> all = work.left().stream().filter(chosen).toList();
+        if (all.isEmpty()) {
+            return;
         }
         ConstraintSql sql = new ConstraintSql(
-                engine, Objects.requireNonNull(note.pending()).engine().equals(engine.name()));
-        Set<String> existing = read(table).constraints().stream()
-                .map(each -> identity(each, each.name()))
-                .collect(Collectors.toSet());
-        List<Constraint> left = new ArrayList<>();
+                engine, Objects.requireNonNull(work.note().pending()).engine().equals(engine.name()));
+        List<Constraint> existing = statements.read(work.table().name()).constraints();
         for (Constraint each : all) {
-            List<String> names = sql.names(each, table.name().table());
-            boolean isDone = chosen.test(each)
-                    && (names.stream().anyMatch(name -> existing.contains(identity(each, name)))
-                            || add(sql, each, names, table)
-                            || each.parent() == null);
-            if (!isDone) {
-                left.add(each);
-            }
+            List<String> names = sql.names(each, work.table().name().table());
+            // In MySQL, a foreign key and its index may have one name.
+            existing.stream()
+                    .filter(other ->
+                            names.contains(other.name()) && (other.parent() == null) == (each.parent() == null))
+                    .findFirst()
+                    .ifPresentOrElse(other -> work.onAdded(each, other.name()), () -> add(work, sql, each, names));
         }
-        return left;
     }
 
-    /** In MySQL, a foreign key and its index may have one name. */
-    private static String identity(Constraint constraint, String name) {
-        return (constraint.parent() == null ? "own " : "foreign ") + name;
-    }
-
-    private boolean add(ConstraintSql sql, Constraint constraint, List<String> names, Catalog.Table table) {
-        Constraint.Parent wanted = constraint.parent();
-        Catalog.Table parent = wanted == null ? null : parent(wanted);
-        String reason = "";
-        for (String name : names) {
-            String own = wanted == null ? sql.add(constraint, name, table) : null;
-            HandleConsumer<SQLException> statement = parent != null
-                    ? sql.addForeignKey(constraint, name, table, parent)
-                    : own == null ? null : handle -> Engine.execute(handle, own);
-            if (statement == null) {
-                break;
-            }
-            LOG.info("adds table={} {}={}", table.name(), constraint.kind().words(), Printable.line(name));
-            JdbiException refusal = statements.attempt(statement);
-            if (refusal == null) {
-                return true;
-            }
-            reason = " (" + database.explain(refusal) + ")";
-            SQLException failure = Database.cause(refusal);
-            if (failure != null
-                    && (engine.dialect().isDuplicateKey(failure)
-                            || engine.dialect().isForeignKeyViolation(failure))) {
-                break;
-            }
-        }
-        omissions.add(
-                constraint.kind().words(), (constraint.name().isEmpty() ? names.get(0) : constraint.name()) + reason);
-        return false;
-    }
-
-    private Catalog.@Nullable Table parent(Constraint.Parent parent) {
-        return notes.own().stream()
-                .filter(note -> note.origin().schema().equals(parent.schema())
-                        && note.origin().table().equals(parent.table()))
+    /** One that the rows break, or whose parent is missing, is tried again after more rows. */
+    private void add(Work work, ConstraintSql sql, Constraint constraint, List<String> names) {
+        Catalog.Table table = work.table();
+        Catalog.Table parent = notes.own().stream()
+                .filter(note -> note.isParentOf(constraint))
                 .findFirst()
                 .map(note -> statements.find(note.name()))
                 .orElse(null);
-    }
-
-    /** Returns nothing for a view, or if the catalog can't be read. */
-    private Engine.Found read(Catalog.Table table) {
-        AtomicReference<Engine.Found> found = new AtomicReference<>(Engine.Found.NOTHING);
-        statements.attempt(handle -> found.set(engine.readAny(handle, table.name(), new Omissions())));
-        return Objects.requireNonNull(found.get());
-    }
-
-    private void moveSequences(TableNote note, Catalog.Table table) {
-        if (withoutSequences.contains(table.name())) {
-            return;
-        }
-        List<TableNote.Last> lasts =
-                new ArrayList<>(written.getOrDefault(note.origin().name(), List.of()));
-        if (note.pending() != null) {
-            lasts.addAll(note.pending().sequences());
-        }
-        boolean hasAny = false;
-        for (ColumnDefinition column : read(table).columns()) {
-            Sequence sequence = column.sequence();
-            TableColumn stored = table.columns().get(column.name());
-            if (sequence != null
-                    && stored != null
-                    && Set.of(ColumnType.Kind.WHOLE_NUMBER, ColumnType.Kind.DECIMAL)
-                            .contains(stored.type().kind())) {
-                hasAny = true;
-                move(table.name(), column.name(), sequence, lasts);
+        boolean waits = constraint.parent() != null && parent == null;
+        String reason = "";
+        for (int i = 0; i < names.size() && !waits; i++) {
+            String name = names.get(i);
+            HandleConsumer<SQLException> addition = sql.addition(constraint, name, table, parent);
+            if (addition == null) {
+                break;
             }
-        }
-        if (!hasAny) {
-            withoutSequences.add(table.name());
-        }
-    }
-
-    private void move(TableName table, String column, Sequence sequence, List<TableNote.Last> lasts) {
-        Dialect dialect = engine.dialect();
-        JdbiException refusal = statements.attempt(handle -> {
-            LongSummaryStatistics used = lasts.stream()
-                    .filter(each -> each.column().equalsIgnoreCase(column) && each.number() != 0)
-                    .mapToLong(TableNote.Last::number)
-                    .summaryStatistics();
-            for (String function : List.of("MIN", "MAX")) {
-                handle.select("SELECT " + function + "(" + dialect.quote(column) + ") FROM " + dialect.quote(table))
-                        .mapTo(BigDecimal.class)
-                        .findOne()
-                        .ifPresent(number -> used.accept(
-                                number.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()));
+            LOG.info("adds table={} {}={}", table.name(), constraint.kind().words(), Printable.line(name));
+            JdbiException refusal = statements.attempt(addition);
+            if (refusal == null) {
+                work.onAdded(constraint, name);
+                if (sql.losesOptions(constraint)) {
+                    omissions.add("options of " + constraint.kind().words(), name);
+                }
+                return;
             }
-            if (used.getCount() > 0) {
-                engine.moveSequence(handle, table, column, sequence, used);
-            }
-        });
-        if (refusal != null) {
-            omissions.add(
-                    "the next number of the sequence of",
-                    table.table() + "." + column + " (" + database.explain(refusal) + ")");
+            reason = " (" + database.explain(refusal) + ")";
+            SQLException failure = Database.cause(refusal);
+            waits = failure != null && engine.isOfConstraint(failure);
         }
+        if (!waits) {
+            work.left().remove(constraint);
+        }
+        omissions.add(
+                constraint.kind().words(), (constraint.name().isEmpty() ? names.get(0) : constraint.name()) + reason);
     }
 }

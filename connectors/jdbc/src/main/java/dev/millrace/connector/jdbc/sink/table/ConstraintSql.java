@@ -27,6 +27,9 @@ record ConstraintSql(Engine engine, boolean own) {
     private static final Pattern RULE =
             Pattern.compile("ON (UPDATE|DELETE) (CASCADE|RESTRICT|NO ACTION|SET NULL|SET DEFAULT)(?! \\()");
 
+    private static final Pattern OPTIONS =
+            Pattern.compile("COLLATE|MATCH FULL|DEFERRABLE|NOT DISTINCT|SET (NULL|DEFAULT) \\(|`\\(\\d+\\)");
+
     private static final int NAME_CHARACTERS_KEPT = 13;
 
     /** Returns the names that a constraint may have, the better one first. MySQL names an index like its column, which elsewhere could be a table's name. */
@@ -57,9 +60,25 @@ record ConstraintSql(Engine engine, boolean own) {
         return keepsName ? List.of(name, longer) : List.of(longer);
     }
 
-    /** Returns the statement for all but a foreign key; null if this engine can't have it. */
+    /** Returns the work that adds a constraint; null if this engine or table can't have it. */
     @Nullable
-    String add(Constraint constraint, String name, Catalog.Table table) {
+    HandleConsumer<SQLException> addition(
+            Constraint constraint, String name, Catalog.Table table, Catalog.@Nullable Table parent) {
+        if (parent != null) {
+            return addForeignKey(constraint, name, table, parent);
+        }
+        String statement = add(constraint, name, table);
+        return statement == null ? null : handle -> Engine.execute(handle, statement);
+    }
+
+    /** Returns whether a key refuses other rows here than in its source. */
+    boolean losesOptions(Constraint constraint) {
+        return constraint.kind().refusesRows()
+                && ownSql(constraint) == null
+                && OPTIONS.matcher(constraint.sql()).find();
+    }
+
+    private @Nullable String add(Constraint constraint, String name, Catalog.Table table) {
         Dialect dialect = engine.dialect();
         Constraint.Kind kind = constraint.kind();
         List<TableColumn> columns = columns(constraint.columns(), table);
@@ -96,9 +115,8 @@ record ConstraintSql(Engine engine, boolean own) {
         return own && sql.matches("(?s)(" + start + ").*") && engine.fragments().isHarmless(sql) ? sql : null;
     }
 
-    /** Returns the work that adds a foreign key; null if one of its columns is missing. */
-    @Nullable
-    HandleConsumer<SQLException> addForeignKey(Constraint key, String name, Catalog.Table table, Catalog.Table parent) {
+    private @Nullable HandleConsumer<SQLException> addForeignKey(
+            Constraint key, String name, Catalog.Table table, Catalog.Table parent) {
         List<String> columns = Dialect.names(columns(key.columns(), table));
         List<String> parentColumns =
                 Dialect.names(columns(Objects.requireNonNull(key.parent()).columns(), parent));

@@ -14,6 +14,7 @@ import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Sequence;
 import dev.millrace.rows.table.TableDefinition;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,6 +71,13 @@ public final class DescribedTables {
 
     public ColumnGrowth growth() {
         return growth;
+    }
+
+    /** Drops the constraints that the sink has given a table, if one may have refused a row. Returns whether there were any. */
+    public boolean suspendConstraints(TableName table, SQLException refusal) {
+        return engine.isOfConstraint(refusal)
+                && growth.maker(table) != null
+                && new Suspension(statements, notes).suspend(table);
     }
 
     public EmptiedTables emptied() {
@@ -139,14 +147,17 @@ public final class DescribedTables {
         DefinedTable defined = definedIn(record);
         TableNote note = notes.of(wanted);
         if (note == null || !note.name().equals(table.name())) {
-            boolean prepared = !topicsBegun.contains(record.originalTopic()) && growth.made(table.name()) == null;
+            // A copy with other arguments has another name. It takes over the work that the first has left.
+            TableNote other = growth.maker(table.name());
+            TableNote.Pending none = new TableNote.Pending("", List.of(), sequences(defined), List.of());
             note = new TableNote(
                     origin(wanted, record, defined),
                     table.name().parts(),
-                    prepared,
+                    other == null && !topicsBegun.contains(record.originalTopic()),
                     false,
-                    null,
-                    new TableNote.Pending("", List.of(), sequences(defined), List.of()));
+                    other == null ? null : other.made(),
+                    other == null || other.pending() == null ? none : other.pending(),
+                    other == null ? null : other.added());
             notes.put(note);
         }
         completion.onWritten(note, sequences(defined));
@@ -157,7 +168,7 @@ public final class DescribedTables {
         List<TableNote> named =
                 notes.own().stream().filter(note -> note.name().equals(table)).toList();
         return named.isEmpty()
-                ? topicsBegun.isEmpty() && growth.made(table) == null
+                ? topicsBegun.isEmpty() && growth.maker(table) == null
                 : named.stream().anyMatch(TableNote::prepared);
     }
 
@@ -187,7 +198,7 @@ public final class DescribedTables {
                 ? new TableNote.Pending("", List.of(), List.of(), List.of())
                 : creation.pending(sequences(defined));
         // A task that dies now leaves a table that the next one completes.
-        Runnable announce = () -> notes.put(new TableNote(origin, parts, false, false, null, pending.get()));
+        Runnable announce = () -> notes.put(new TableNote(origin, parts, false, false, null, pending.get(), null));
         if (creation == null || !creation.create(announce)) {
             createPlain(wanted, plain);
         }
@@ -199,7 +210,7 @@ public final class DescribedTables {
                             .map(column -> madeColumn(column, defined))
                             .toList(),
                     creation == null ? List.of() : creation.createdTypes());
-            notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get()));
+            notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get(), null));
             growth.forget();
         }
     }

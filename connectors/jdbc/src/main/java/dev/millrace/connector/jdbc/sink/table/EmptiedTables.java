@@ -56,7 +56,12 @@ public final class EmptiedTables {
                         note.name(),
                         cause);
             }
-            notes.put(note.with(false, note.pending()));
+            // Without an id, the user may have made the table again.
+            boolean isKnown = note.made() != null && !note.made().id().isEmpty();
+            notes.put(
+                    isKnown
+                            ? note.with(false, note.pending())
+                            : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null));
         }));
     }
 }

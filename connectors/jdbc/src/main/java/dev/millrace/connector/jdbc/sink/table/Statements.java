@@ -3,13 +3,16 @@ package dev.millrace.connector.jdbc.sink.table;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -94,5 +97,12 @@ record Statements(Database database, Engine engine) {
             LOG.debug("table not read: error={}", database.explain(e));
             return true;
         }
+    }
+
+    /** Returns nothing for a view, or if the catalog can't be read. */
+    Engine.Found read(TableName table) {
+        AtomicReference<Engine.Found> found = new AtomicReference<>(Engine.Found.NOTHING);
+        attempt(handle -> found.set(engine.readAny(handle, table, new Omissions())));
+        return Objects.requireNonNull(found.get());
     }
 }

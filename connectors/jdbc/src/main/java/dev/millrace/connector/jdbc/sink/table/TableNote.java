@@ -19,7 +19,8 @@ public record TableNote(
         boolean prepared,
         boolean filled,
         @Nullable Made made,
-        @Nullable Pending pending) {
+        @Nullable Pending pending,
+        @Nullable Added added) {
 
     /**
      * The records of the table.
@@ -64,6 +65,9 @@ public record TableNote(
      */
     public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {}
 
+    /** The constraints that the sink has added and that may refuse rows, with the names that they have got. */
+    public record Added(String engine, List<Constraint> constraints) {}
+
     /** The last number that the source's sequence of a column has given. */
     public record Last(String column, long number) {}
 
@@ -74,10 +78,25 @@ public record TableNote(
     }
 
     TableNote with(Made other) {
-        return new TableNote(origin, table, prepared, filled, other, pending);
+        return new TableNote(origin, table, prepared, filled, other, pending, added);
     }
 
     TableNote with(boolean hasRows, @Nullable Pending left) {
-        return new TableNote(origin, table, prepared, hasRows, made, left);
+        return new TableNote(origin, table, prepared, hasRows, made, left, added);
+    }
+
+    TableNote with(Added others) {
+        return new TableNote(origin, table, prepared, filled, made, pending, others);
+    }
+
+    List<Constraint> addedConstraints() {
+        return added == null ? List.of() : added.constraints();
+    }
+
+    boolean isParentOf(Constraint key) {
+        Constraint.Parent parent = key.parent();
+        return parent != null
+                && origin.schema().equals(parent.schema())
+                && origin.table().equals(parent.table());
     }
 }

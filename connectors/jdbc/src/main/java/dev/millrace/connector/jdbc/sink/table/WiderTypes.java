@@ -81,7 +81,7 @@ final class WiderTypes {
         boolean isNumbers = NUMBERS.contains(column.kind());
         if (isNumbers && number != null) {
             candidates.add(forNumber(column, field.type(), value, number));
-        } else if (!isNumbers && column.kind() != Kind.JSON) {
+        } else if (!isNumbers && !Set.of(Kind.JSON, Kind.OTHER, Kind.INTERVAL).contains(column.kind())) {
             candidates.add(field.type());
         }
         if (column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
@@ -156,14 +156,13 @@ final class WiderTypes {
                 (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
                         : wide.kind() == Kind.TEXT
-                                && (NUMBERS.contains(kind)
-                                        || narrow.isTemporal()
-                                        || kind == Kind.ENUM
-                                        || kind == Kind.JSON);
+                                && !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY)
+                                        .contains(kind);
             case ENUM -> kind == Kind.ENUM && labels(wide).containsAll(labels(narrow));
             case TIME, TIME_WITH_ZONE -> kind == wide.kind() && wide.scale() >= narrow.scale();
             case TIMESTAMP, TIMESTAMP_WITH_ZONE ->
-                kind == Kind.DATE || (kind == wide.kind() && wide.scale() >= narrow.scale());
+                kind == Kind.DATE
+                        || ((kind == wide.kind() || kind == Kind.TIMESTAMP) && wide.scale() >= narrow.scale());
             case ARRAY ->
                 kind == Kind.ARRAY
                         && holds(Objects.requireNonNull(wide.element()), Objects.requireNonNull(narrow.element()));

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,7 +123,7 @@ public record Relations(Session session, Dialect dialect) {
             }
             declared.putAll(found.columns());
             parents.addAll(parents(handle.getConnection().getMetaData(), table));
-            return primaryKey(handle.getConnection().getMetaData(), table);
+            return primaryKey(handle, table);
         });
         String sql = (ownRowsOnly ? "ONLY " : "") + dialect.quote(table);
         String from = Relation.from(table, sql);
@@ -289,7 +291,15 @@ public record Relations(Session session, Dialect dialect) {
         return ResultColumn.of(rows.getMetaData(), rows.getMetaData().getColumnCount(), Set.of(), session.dialect());
     }
 
-    private List<String> primaryKey(DatabaseMetaData metadata, TableName table) throws SQLException {
+    private List<String> primaryKey(Handle handle, TableName table) throws SQLException {
+        if (dialect
+                instanceof
+                SqliteDialect) { // Its driver parses the table's statement, and takes "k collate nocase" for a name.
+            return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table.table())
+                    .mapTo(String.class)
+                    .list();
+        }
+        DatabaseMetaData metadata = handle.getConnection().getMetaData();
         String schema = schemaOf(table);
         Map<Integer, String> columns = new TreeMap<>();
         try (ResultSet rows = dialect.schemasAreCatalogs()

@@ -1,0 +1,70 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.Constraint;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes back the constraints that the sink has added to a table, and leaves them for {@link Completion} again. The rows of a second
+ * load meet those of the first one by one, so they may break a key that holds for either load.
+ */
+record Suspension(Statements statements, TableNotes notes) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Suspension.class);
+
+    /** Returns whether it has dropped one. The foreign keys go first, since they may need a unique key. */
+    boolean suspend(TableName table) {
+        notes.reload();
+        TableNote own = notes.own().stream()
+                .filter(note -> note.name().equals(table))
+                .findFirst()
+                .orElse(null);
+        if (own == null || own.addedConstraints().isEmpty()) {
+            return false;
+        }
+        boolean dropped = false;
+        for (TableNote note : notes.own()) {
+            dropped |= drop(
+                    note.origin().name(), each -> each.parent() != null && (note.equals(own) || own.isParentOf(each)));
+        }
+        return drop(own.origin().name(), each -> true) || dropped;
+    }
+
+    /** One that the user has dropped is forgotten. */
+    private boolean drop(String name, Predicate<Constraint> chosen) {
+        TableNote note = notes.own().stream()
+                .filter(each -> each.origin().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        TableNote.Added added = note.added();
+        List<Constraint> all = note.addedConstraints().stream().filter(chosen).toList();
+        if (added == null || all.isEmpty()) {
+            return false;
+        }
+        TableNote.Added kept = new TableNote.Added(
+                added.engine(),
+                added.constraints().stream().filter(chosen.negate()).toList());
+        // A task that dies now leaves them to the next one.
+        notes.put(withPending(note, added.engine(), all));
+        List<Constraint> dropped = all.stream()
+                .filter(each -> statements.attempt(statements.engine().drop(note.name(), each)) == null)
+                .toList();
+        LOG.info("drops until the end of the load: table={} constraints={}", note.name(), dropped.size());
+        notes.put(withPending(note.with(kept), added.engine(), dropped));
+        return !dropped.isEmpty();
+    }
+
+    private static TableNote withPending(TableNote note, String engine, List<Constraint> more) {
+        TableNote.Pending pending = Objects.requireNonNullElse(
+                note.pending(), new TableNote.Pending(engine, List.of(), List.of(), List.of()));
+        List<Constraint> all = Stream.concat(pending.constraints().stream(), more.stream())
+                .distinct()
+                .toList();
+        return note.with(note.filled(), new TableNote.Pending(engine, all, pending.sequences(), pending.omitted()));
+    }
+}
