@@ -33,6 +33,7 @@ final class Copy implements AutoCloseable {
     final Map<String, String> sink = new HashMap<>();
     final Map<String, List<SinkRecord>> topics = new LinkedHashMap<>();
     final LoggedWarnings warnings = new LoggedWarnings(JdbcSinkTask.class);
+    String topicId = "first";
     private final boolean mixesTypes;
 
     Copy(String fromUrl, String toUrl) {
@@ -124,7 +125,7 @@ final class Copy implements AutoCloseable {
     /** Delivers the records beyond the sink's offsets, and stops the task after an action. */
     void write(Sink.Host host, Consumer<JdbcSinkTask> atEnd) {
         Worker worker = Worker.strict();
-        worker.topicId = "first";
+        worker.topicId = topicId;
         JdbcSinkTask task = new JdbcSinkTask(host);
         task.initialize(worker);
         task.start(sink);

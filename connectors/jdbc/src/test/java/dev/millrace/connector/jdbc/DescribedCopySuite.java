@@ -375,4 +375,16 @@ abstract class DescribedCopySuite {
 
         assertShopWorks();
     }
+
+    @Test
+    void a_table_that_was_emptied_for_a_new_topic_gets_no_warning() {
+        source("create table log (line varchar(9));\ninsert into log values ('a')");
+        copy.run();
+        target("delete from log");
+        copy.topicId = "second";
+        copy.write(Sink.Host.JVM, task -> task.put(copy.topics.get("log")));
+
+        assertThat(rows("select line from log")).containsExactly("a");
+        assertThat(copy.warnings.lines()).isEmpty();
+    }
 }

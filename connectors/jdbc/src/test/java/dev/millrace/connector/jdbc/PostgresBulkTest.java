@@ -68,7 +68,7 @@ class PostgresBulkTest {
             texts("name", "pg", "a\tb"),
             new Kind("smallint", Schema.OPTIONAL_INT8_SCHEMA, random -> (byte) random.nextInt()),
             new Kind("bigint", Schema.OPTIONAL_INT64_SCHEMA, Random::nextLong),
-            texts("integer", "7", " -7 ", "7.0", "1e3"),
+            texts("integer", "7", " -7 ", "7.0", "1e+3"),
             new Kind("real", Schema.OPTIONAL_FLOAT32_SCHEMA, random -> Float.intBitsToFloat(random.nextInt())),
             new Kind("float8", Schema.OPTIONAL_FLOAT64_SCHEMA, random -> Double.longBitsToDouble(random.nextLong())),
             texts("real", "NaN", "-Infinity", "-0.0", "1.4e-45", "3.4028235e38", "7.038531e-26"),

@@ -157,7 +157,7 @@ public final class Sink implements AutoCloseable {
         ownTopics.addAll(topics);
         database.attempt(FAILED, () -> {
             if (described != null && offsets != null) {
-                described.emptied().find(topics, offsets::rewind);
+                described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             partitions.open(assigned, topicIds).forEach(context::offset);
         });

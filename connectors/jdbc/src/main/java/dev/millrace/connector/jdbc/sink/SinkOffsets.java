@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -398,12 +399,19 @@ final class SinkOffsets {
                 .isEmpty();
     }
 
+    /** Returns whether records of a topic are written, and not those of an earlier one of its name. */
+    boolean hasMark(String topic, @Nullable String topicId) {
+        return read().entrySet().stream()
+                .anyMatch(stored -> stored.getKey().topic().equals(topic)
+                        && !Objects.requireNonNull(stored.getValue().mark()).isOfOtherTopicThan(topicId));
+    }
+
     /** Has all partitions of a topic written from their beginning. */
     void rewind(String topic) {
         Map<TopicPartition, @Nullable Long> beginnings = new HashMap<>();
         read().keySet().stream()
                 .filter(partition -> partition.topic().equals(topic))
-                .forEach(partition -> beginnings.put(partition, null));
+                .forEach(partition -> beginnings.put(partition, config.startsAtBeginning() ? null : Long.valueOf(0)));
         alter(beginnings);
     }
 

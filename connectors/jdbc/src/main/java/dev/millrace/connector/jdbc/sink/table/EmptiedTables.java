@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +31,10 @@ public final class EmptiedTables {
     /**
      * Warns of each such table of these topics. A table without a key may be a queue that its reader empties, and is not filled again.
      *
+     * @param isContinued whether the sink goes on behind records of a topic; else they all come anyway
      * @param rewrite has a topic written from its beginning
      */
-    public void find(Set<String> topics, Consumer<String> rewrite) {
+    public void find(Set<String> topics, Predicate<String> isContinued, Consumer<String> rewrite) {
         Map<String, List<TableNote>> byTopic = notes.own().stream()
                 .filter(note -> topics.contains(note.origin().topic())
                         && note.origin()
@@ -43,18 +46,8 @@ public final class EmptiedTables {
             if (table != null && statements.hasRows(table.name())) {
                 return;
             }
-            String cause = table == null ? "dropped" : "emptied";
-            if (all.size() == 1 && (table == null || !table.primaryKey().isEmpty())) {
-                rewrite.accept(topic);
-                LOG.warn(
-                        "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
-                        note.name(),
-                        cause);
-            } else {
-                LOG.warn(
-                        "Table {} was {}, and gets only new records; --fresh writes all rows again.",
-                        note.name(),
-                        cause);
+            if (isContinued.test(topic)) {
+                report(note, table, all.size() == 1 ? rewrite : null);
             }
             // Without an id, the user may have made the table again.
             boolean isKnown = note.made() != null && !note.made().id().isEmpty();
@@ -63,5 +56,19 @@ public final class EmptiedTables {
                             ? note.with(false, note.pending())
                             : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null));
         }));
+    }
+
+    /** @param rewrite null if the topic has other tables too */
+    private static void report(TableNote note, Catalog.@Nullable Table table, @Nullable Consumer<String> rewrite) {
+        String cause = table == null ? "dropped" : "emptied";
+        if (rewrite != null && (table == null || !table.primaryKey().isEmpty())) {
+            rewrite.accept(note.origin().topic());
+            LOG.warn(
+                    "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
+                    note.name(),
+                    cause);
+        } else {
+            LOG.warn("Table {} was {}, and gets only new records; --fresh writes all rows again.", note.name(), cause);
+        }
     }
 }
