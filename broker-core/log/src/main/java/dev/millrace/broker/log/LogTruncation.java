@@ -3,6 +3,7 @@ package dev.millrace.broker.log;
 import dev.millrace.broker.log.batch.BatchHeader;
 import dev.millrace.broker.log.batch.EndTxnMarker;
 import dev.millrace.broker.log.directory.LogFileNames;
+import dev.millrace.broker.log.producer.ProducerSnapshots;
 import dev.millrace.broker.log.segment.BatchBoundary;
 import dev.millrace.broker.log.segment.Segment;
 import dev.millrace.broker.log.segment.Segments;
@@ -81,7 +82,7 @@ final class LogTruncation {
         log.producers.clear();
         log.snapshots.deleteAfter(log.logEndOffset);
         long snapshot = log.snapshots.restore(log.logEndOffset, log.producers);
-        long from = Math.max(snapshot, log.logStartOffset);
+        long from = ProducerSnapshots.replayStart(snapshot, log.logStartOffset, log.segments, log.producers);
         Segments now = log.segments;
         for (int i = now.floorIndex(from); i < now.size() && from < log.logEndOffset; i++) {
             now.get(i).scan(from, batch -> {

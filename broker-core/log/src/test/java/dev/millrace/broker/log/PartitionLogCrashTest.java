@@ -137,6 +137,40 @@ class PartitionLogCrashTest {
         behaves_like_a_list(seed, steps);
     }
 
+    /** The last snapshot has the producer's first batch, and its second one is below the log start. */
+    @Example
+    void knows_a_producer_whose_last_batch_was_deleted_before_a_kill() throws IOException {
+        behaves_like_a_list(
+                0,
+                List.of(
+                        new Step.Append(2, 58),
+                        new Step.Truncate(1000),
+                        new Step.Append(1, 0),
+                        new Step.Append(4, 6),
+                        new Step.Truncate(1000),
+                        new Step.AppendIdempotent(0, 4),
+                        new Step.CrashDuring(1, false, new Step.Append(4, 3)),
+                        new Step.Append(1, 122),
+                        new Step.Append(5, 6),
+                        new Step.Append(4, 2),
+                        new Step.Truncate(1000),
+                        new Step.Append(4, 62),
+                        new Step.Append(5, 6),
+                        new Step.Append(3, 3),
+                        new Step.AppendIdempotent(2, 1),
+                        new Step.AppendIdempotent(2, 2),
+                        new Step.Append(1, 0),
+                        new Step.RunFull(0, new Step.Append(1, 0)),
+                        new Step.CrashDuring(0, false, new Step.Read(0, 622)),
+                        new Step.CrashDuring(9, false, new Step.AdvanceStart(44)),
+                        new Step.Read(35, 29),
+                        new Step.Flush(),
+                        new Step.AdvanceStart(994),
+                        new Step.Flush(),
+                        new Step.Kill(),
+                        new Step.AppendIdempotent(2, 3)));
+    }
+
     /** Kills the process after a truncation but before the directory sync, and then fails the power. */
     @Example
     void stays_truncated_when_a_killed_truncation_is_followed_by_a_power_failure() throws IOException {

@@ -65,6 +65,18 @@ public final class ProducerSnapshots {
         return -1;
     }
 
+    /**
+     * Returns the offset from which batches bring a {@linkplain #restore restored} snapshot up to date. Those below the log start count
+     * too, since they move sequences and end transactions. If their segments are gone, the snapshot is outdated and the states are cleared.
+     */
+    public static long replayStart(long snapshot, long logStartOffset, Segments segments, ProducerStates states) {
+        if (snapshot >= Math.min(logStartOffset, segments.first().baseOffset())) {
+            return snapshot;
+        }
+        states.clear();
+        return logStartOffset;
+    }
+
     private @Nullable List<ProducerState> read(long offset) throws IOException {
         ByteBuffer content = AtomicFile.read(disk, path(offset));
         try {

@@ -49,7 +49,7 @@ final class StateReplay {
     boolean replayProducers(long snapshotLimit, long recoveryPoint, long transactionsUnknownFrom) throws IOException {
         long limit = Math.min(snapshotLimit, transactionsUnknownFrom);
         long snapshot = snapshots.restore(Math.min(limit, logEndOffset), producers);
-        long from = Math.max(snapshot, logStartOffset);
+        long from = ProducerSnapshots.replayStart(snapshot, logStartOffset, segments, producers);
         if (from >= logEndOffset) {
             return false;
         }
@@ -83,7 +83,9 @@ final class StateReplay {
     }
 
     private AbortedTransactions.@Nullable Entry apply(BatchScan batch) throws IOException {
-        epochs.assign(batch.leaderEpoch(), batch.baseOffset());
+        if (batch.lastOffset() >= logStartOffset) {
+            epochs.assign(batch.leaderEpoch(), batch.baseOffset());
+        }
         if (batch.producerId() == BatchHeader.NO_PRODUCER_ID) {
             return null;
         }
