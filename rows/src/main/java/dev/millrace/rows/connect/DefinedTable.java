@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The definitions of a table and its columns. They travel as parameters of the rows' schema, so each row leads to them, whichever
- * records a filter or compaction removes. A field that a transform makes anew has no definition.
+ * records a filter or compaction removes. A field that a transform replaces has no definition.
  *
  * @param columns by the names of their fields
  */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Widens the columns that a sink has made, when a row needs that. A column whose type was changed since is the user's. */
+/** Widens the columns that a sink has made, when a row needs that. A column whose type the user has changed stays as it is. */
 public final class ColumnGrowth {
 
     /**

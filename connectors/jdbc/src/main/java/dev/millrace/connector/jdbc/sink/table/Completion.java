@@ -197,7 +197,7 @@ public final class Completion {
         }
     }
 
-    /** One that the rows break, or whose parent is missing, is tried again after more rows. */
+    /** A constraint that the rows break, or whose parent is missing, is tried again after more rows. */
     private void add(Work work, ConstraintSql sql, Constraint constraint, List<String> names) {
         Catalog.Table table = work.table();
         Catalog.Table parent = notes.own().stream()

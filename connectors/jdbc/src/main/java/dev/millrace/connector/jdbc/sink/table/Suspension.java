@@ -35,7 +35,7 @@ record Suspension(Statements statements, TableNotes notes) {
         return drop(own.origin().name(), each -> true) || dropped;
     }
 
-    /** One that the user has dropped is forgotten. */
+    /** Forgets a constraint that the user has dropped already. */
     private boolean drop(String name, Predicate<Constraint> chosen) {
         TableNote note = notes.own().stream()
                 .filter(each -> each.origin().name().equals(name))
