@@ -12,7 +12,9 @@ import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.connect.data.Decimal;
@@ -386,5 +388,60 @@ abstract class DescribedCopySuite {
 
         assertThat(rows("select line from log")).containsExactly("a");
         assertThat(copy.warnings.lines()).isEmpty();
+    }
+
+    @Test
+    void a_column_becomes_text_with_its_field_though_its_type_could_read_that_text() {
+        copy.add("days", 1, ConnectTypes.builder(LogicalType.DATE).build(), 1)
+                .add("days", 2, Schema.STRING_SCHEMA, "01/02/03");
+        copy.add("flags", 1, Schema.BOOLEAN_SCHEMA, true).add("flags", 2, Schema.STRING_SCHEMA, "False");
+        String id = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11";
+        copy.add("ids", 1, ConnectTypes.builder(LogicalType.UUID).build(), id).add("ids", 2, Schema.STRING_SCHEMA, id);
+
+        copy.write();
+
+        assertThat(rows("select v from days order by id")).containsExactly("1970-01-02", "01/02/03");
+        assertThat(rows("select v from flags where id = 2")).containsExactly("False");
+        assertThat(rows("select v from ids where id = 2")).containsExactly(id);
+    }
+
+    @Test
+    void a_field_of_text_without_values_leaves_its_column_alone() {
+        copy.add("t", 1, Schema.OPTIONAL_INT32_SCHEMA, 7)
+                .add("t", 2, Schema.OPTIONAL_STRING_SCHEMA, null)
+                .write();
+
+        assertThat(rows("select v + 1 from t order by id")).containsExactly("8", "null");
+        assertThat(copy.warnings.lines()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bigint", "varchar(20)"})
+    void both_columns_of_a_foreign_key_grow(String wider) {
+        String tables = """
+                create table parents (id KIND primary key);
+                create table children (id int primary key, parent KIND, constraint to_parent foreign key (parent) references parents (id));
+                """;
+        source(tables.replace("KIND", "int") + "insert into parents values (1);\ninsert into children values (1, 1)");
+        copy.run();
+        source("drop table children;\ndrop table parents;\n" + tables.replace("KIND", wider)
+                + "insert into parents values ('5000000000');\ninsert into children values (2, '5000000000')");
+        copy.source.offsets.clear();
+
+        copy.run();
+
+        assertThat(rows("select parent from children order by id")).containsExactly("1", "5000000000");
+        if (kind == TestDatabase.SQLITE) {
+            target("pragma foreign_keys = on");
+        }
+        assertThatThrownBy(() -> target("insert into children values (3, '3')")).isInstanceOf(JdbiException.class);
+    }
+
+    @Test
+    void a_date_for_a_column_of_numbers_is_found_before_the_first_row() {
+        target("create table t (id int primary key, v int)");
+        copy.add("t", 1, ConnectTypes.builder(LogicalType.CONNECT_DATE).build(), Date.from(Instant.EPOCH));
+
+        assertThat(copy.check()).singleElement().asString().contains("'v'", "its field is date");
     }
 }

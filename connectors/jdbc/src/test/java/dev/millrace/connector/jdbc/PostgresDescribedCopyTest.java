@@ -183,4 +183,32 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
                         "2020-03-04 null timestamp with time zone",
                         "01/02/2020 ABCDEF00ABCDEF00ABCDEF00ABCDEF00 timestamp with time zone");
     }
+
+    @Test
+    void the_rights_to_create_tables_and_schemas_are_checked_before_the_first_row() {
+        source("create schema sales;\ncreate table sales.deals (id int);\ncreate table notes (id int);\n"
+                + "insert into sales.deals values (1);\ninsert into notes values (1)");
+        target("create role without_rights login;\nrevoke create on schema public from public");
+        copy.sink.compute("connection.url", (name, url) -> url.replace("user=postgres", "user=without_rights"));
+
+        assertThat(copy.read().check())
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("deals", "GRANT CREATE ON DATABASE"),
+                        line -> assertThat(line).contains("notes", "GRANT CREATE ON SCHEMA public TO without_rights"));
+    }
+
+    @Test
+    void a_type_keeps_its_collations_and_another_type_of_its_name_gets_a_warning() {
+        source("""
+                create type person as (name text collate "POSIX");
+                create type stage as enum ('new');
+                create table t (id int primary key, v stage, p person, q person)""");
+        target("create domain stage as text");
+
+        copy.run();
+
+        assertThat(rows("select collation_name from information_schema.attributes"))
+                .containsExactly("POSIX");
+        assertThat(copy.warnings.lines()).singleElement().asString().contains("stage", "another definition");
+    }
 }

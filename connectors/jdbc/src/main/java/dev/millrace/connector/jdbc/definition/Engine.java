@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
@@ -108,6 +109,11 @@ public abstract class Engine {
     /** Returns text that changes when a table is dropped and created again; empty if the catalog has none. */
     public String tableId(Handle handle, TableName table) {
         return "";
+    }
+
+    /** Returns the right that the user lacks to create a table, as GRANT names it; nothing if the catalog does not tell. */
+    public Optional<String> lackedRightToCreate(Handle handle, TableName table) {
+        return Optional.empty();
     }
 
     public boolean columnsIgnoreCase() {

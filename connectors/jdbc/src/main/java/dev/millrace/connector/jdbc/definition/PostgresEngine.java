@@ -65,7 +65,8 @@ final class PostgresEngine extends Engine {
                 SELECT t.typbasetype UNION SELECT t.typelem UNION SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid AND attnum > 0) p (id))
             SELECT t.typtype = 'd', n.nspname, t.typname, 'AS ' || CASE t.typtype
               WHEN 'e' THEN 'ENUM (' || coalesce((SELECT string_agg('''' || replace(enumlabel, '''', '''''') || '''', ', ' ORDER BY enumsortorder) FROM pg_enum WHERE enumtypid = t.oid), '') || ')'
-              WHEN 'c' THEN '(' || coalesce((SELECT string_agg(quote_ident(attname) || ' ' || format_type(atttypid, atttypmod), ', ' ORDER BY attnum)
+              WHEN 'c' THEN '(' || coalesce((SELECT string_agg(quote_ident(attname) || ' ' || format_type(atttypid, atttypmod) || coalesce(
+                  (SELECT ' COLLATE ' || quote_ident(c.collname) FROM pg_collation c, pg_type b WHERE b.oid = atttypid AND c.oid = attcollation AND c.oid <> b.typcollation), ''), ', ' ORDER BY attnum)
                 FROM pg_attribute WHERE attrelid = t.typrelid AND attnum > 0 AND NOT attisdropped), '') || ')'
               ELSE concat(format_type(t.typbasetype, t.typtypmod),
                 (SELECT ' COLLATE ' || quote_ident(c.collname) FROM pg_collation c, pg_type b WHERE b.oid = t.typbasetype AND c.oid = t.typcollation AND c.oid <> b.typcollation),
@@ -267,6 +268,21 @@ final class PostgresEngine extends Engine {
     }
 
     @Override
+    public Optional<String> lackedRightToCreate(Handle handle, TableName table) {
+        return handle.select(
+                        """
+                        SELECT format('CREATE ON %s TO %I', coalesce('SCHEMA ' || quote_ident(nspname), 'DATABASE ' || quote_ident(current_database())), current_user)
+                        FROM coalesce(nullif(?, ''), current_schema()) wanted LEFT JOIN pg_namespace n ON nspname = wanted
+                        WHERE NOT coalesce(has_schema_privilege(n.oid, 'CREATE'), has_database_privilege(current_database(), 'CREATE'))
+                          AND (n.oid IS NOT NULL OR NOT EXISTS (SELECT 1 FROM pg_namespace WHERE nspname = lower(wanted)))""",
+                        table.parts().size() > 1
+                                ? table.parts().get(table.parts().size() - 2)
+                                : "")
+                .mapTo(String.class)
+                .findFirst();
+    }
+
+    @Override
     public String sequenceClause(String column, Sequence sequence, boolean own, List<String> key) {
         String identity = " GENERATED " + (sequence.kind() == Sequence.Kind.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT")
                 + " AS IDENTITY";
@@ -300,9 +316,17 @@ final class PostgresEngine extends Engine {
         List<String> created = new ArrayList<>();
         for (UserType type : column.userTypes()) {
             String name = qualified(type.schema(), type.name());
-            if (type.sql().startsWith("AS ")
-                    && fragments().isHarmless(type.sql())
-                    && typeId(handle, name).isEmpty()) {
+            String id = typeId(handle, name);
+            if (!id.isEmpty()
+                    && userTypes(handle, Long.parseLong(id)).stream()
+                            .noneMatch(other -> other.sql().equals(type.sql()))) {
+                LOG.warn(
+                        "Type {} exists in the target with another definition, so column '{}' may refuse values; alter or rename that type.",
+                        Printable.line(name),
+                        Printable.line(column.name()));
+            } else if (id.isEmpty()
+                    && type.sql().startsWith("AS ")
+                    && fragments().isHarmless(type.sql())) {
                 if (!type.schema().isEmpty()
                         && handle.select("SELECT to_regnamespace(?) IS NULL", dialect.quote(type.schema()))
                                 .mapTo(Boolean.class)

@@ -2,11 +2,8 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.RowReader;
-import dev.millrace.rows.connect.DefinedTable;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /** The way from the rows of one relation to its records. */
@@ -44,18 +41,9 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
     /** Returns a record with the topic, schemas and headers of these records, and without key and value. */
     SourceRecord description(Map<String, ?> offset) {
         Schema rows = schema();
-        List<String> key = planner.recordKey();
-        SchemaBuilder keys = SchemaBuilder.struct();
-        key.forEach(field -> keys.field(
-                field, DefinedTable.withoutDefinition(rows.field(field).schema())));
-        Schema keySchema =
-                switch (key.size()) {
-                    case 0 -> null;
-                    case 1 -> keys.fields().get(0).schema();
-                    default -> keys.build();
-                };
-        SourceRecord record = new SourceRecord(Map.of(), offset, topic.name(), keySchema, null, rows, null);
-        new RecordKeys(key).addName(record.headers());
+        RecordKeys keys = new RecordKeys(planner.recordKey());
+        SourceRecord record = new SourceRecord(Map.of(), offset, topic.name(), keys.schemaFor(rows), null, rows, null);
+        keys.addName(record.headers());
         if (topic.table() != null) {
             record.headers().add(topic.table());
         }

@@ -12,13 +12,19 @@ import dev.millrace.connector.jdbc.sql.H2Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.ValueType;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
@@ -36,6 +42,25 @@ public final class Mismatches {
     public static final String WARNING = "warning: ";
 
     private static final Set<Kind> NUMBERS = EnumSet.of(Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
+    private static final Set<ValueType> COUNTS = EnumSet.of(
+            ValueType.BOOLEAN,
+            ValueType.INT8,
+            ValueType.INT16,
+            ValueType.INT32,
+            ValueType.INT64,
+            ValueType.FLOAT32,
+            ValueType.FLOAT64,
+            ValueType.DECIMAL);
+    /** A value of each type. */
+    private static final Map<ValueType, Object> TIMES = Map.of(
+            ValueType.DATE,
+            LocalDate.EPOCH,
+            ValueType.TIME,
+            LocalTime.MIDNIGHT,
+            ValueType.TIMESTAMP,
+            Instant.EPOCH,
+            ValueType.LOCAL_TIMESTAMP,
+            LocalDate.EPOCH.atStartOfDay());
 
     private final Database database;
     private final Engine engine;
@@ -60,6 +85,9 @@ public final class Mismatches {
             Catalog.Table table = tables.find(shape.table());
             if (table == null) {
                 found.addAll(tables.obstaclesToCreation(shape));
+                database.call(handle -> engine.lackedRightToCreate(handle, shape.table()))
+                        .ifPresent(right -> found.add("table " + shape.table()
+                                + " can't be created by this user; create it, or GRANT " + right));
             } else {
                 compare(shape, table);
             }
@@ -129,8 +157,15 @@ public final class Mismatches {
         ValueType given = ConnectTypes.valueType(field.type());
         String mismatch = place(table, column) + " is of type " + type.name() + ", and its field is "
                 + given.name().toLowerCase(Locale.ROOT);
-        if (cannotHold(type, given)) {
+        boolean mixesTimes = type.isTemporal()
+                ? COUNTS.contains(given)
+                : TIMES.containsKey(given) && (NUMBERS.contains(type.kind()) || type.kind() == Kind.BOOLEAN);
+        if (cannotHold(type, given)
+                || (mixesTimes && samples(given).allMatch(sample -> refuses(type, field.type(), sample)))) {
             found.add(mismatch + "; change the column's type, or convert the field with select");
+        } else if (mixesTimes && type.kind() == Kind.WHOLE_NUMBER) {
+            found.add(WARNING + mismatch
+                    + ", so it gets a count since 1970; change the column's type, or convert the field with select");
         } else if (mayNotHold(type, field.type(), given) && !tables.mayGrow(table, column)) {
             found.add(WARNING + mismatch
                     + ", so it may refuse values; widen the column, or convert the field with select");
@@ -142,10 +177,25 @@ public final class Mismatches {
             case STRUCT, MAP -> !engine.dialect().types().holdsDocuments(column);
             case ARRAY -> !engine.dialect().types().holdsDocuments(column) && column.element() == null;
             case BYTES -> column.isTemporal() && engine.addsConstraints();
-            case DATE, TIMESTAMP, LOCAL_TIMESTAMP, TIME ->
-                column.kind() == Kind.BOOLEAN || column.kind() == Kind.FLOAT64;
+
             default -> false;
         };
+    }
+
+    /** MySQL reads the digits of a date. */
+    private static Stream<Object> samples(ValueType type) {
+        return TIMES.containsKey(type) ? Stream.of(TIMES.get(type)) : Stream.of(0, 1970_01_01);
+    }
+
+    /** Tries a value as a row would have it. */
+    private boolean refuses(ColumnType column, Schema field, Object sample) {
+        try {
+            new ColumnValues(engine.dialect().types(), rules)
+                    .fit(column, field, ConnectValues.toConnect(field, sample));
+            return false;
+        } catch (ValueException e) {
+            return true;
+        }
     }
 
     private boolean mayNotHold(ColumnType column, Schema field, ValueType given) {

@@ -15,14 +15,15 @@ import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -63,14 +64,26 @@ public final class RowMaker {
      *
      * @param inputs one for each column of the target
      * @param own the source's columns, if it is of this engine
-     * @param isBehind whether one of these has a wider type than its target
+     * @param behind the columns that must follow the type of their field
      */
     private record Mapping(
             Target target,
             List<Input> inputs,
             @Nullable Input keyInValue,
             Map<String, ColumnDefinition> own,
-            boolean isBehind) {}
+            BitSet behind) {
+
+        /** A source sends the values beyond a type's range as text, such as infinity. The column may hold them. */
+        boolean isBehind(SinkRecord record, int index) throws ValueException {
+            if (!behind.get(index) || own.containsKey(inputs.get(index).column().name())) {
+                return behind.get(index);
+            }
+            Object given = inputs.get(index).source().value(record);
+            return given != null
+                    && !(given instanceof String text
+                            && (Numbers.notFinite(text) != null || TimeValues.isSpecial(text)));
+        }
+    }
 
     private final RowRules rules;
     private final Tables tables;
@@ -97,17 +110,15 @@ public final class RowMaker {
     public Row make(SinkRecord record) throws RowException {
         Mapping mapping = mapping(record);
         Target target = mapping.target();
-        if (mapping.isBehind()) {
-            throw new RowException("table " + target.table() + " needs the wider types of its source");
-        }
+
         @Nullable Object[] values = new Object[mapping.inputs().size()];
         boolean whole = true;
         for (int i = 0; i < values.length; i++) {
-            values[i] = value(record, mapping.inputs().get(i), target, i);
+            values[i] = value(record, mapping.inputs().get(i), mapping, i);
             whole &= values[i] != UNAVAILABLE;
         }
         Input copy = mapping.keyInValue();
-        if (copy != null && !Key.isSame(values[0], value(record, copy, target, 0))) {
+        if (copy != null && !Key.isSame(values[0], value(record, copy, mapping, 0))) {
             throw new RowException(
                     place(target, 0)
                             + " has one value in the record's key and another in its value; name the key's column with pk.fields");
@@ -136,12 +147,14 @@ public final class RowMaker {
         definition
                 .key()
                 .forEach(name -> keyColumns.field(name, columns.field(name).schema()));
-        Schema key = definition.key().isEmpty() ? null : keyColumns.build();
+        // A key that is no column, such as a document's id, is the record's own.
+        boolean isInColumns = !definition.key().isEmpty();
+        Schema key = isInColumns ? keyColumns.build() : record.keySchema();
         return record.newRecord(
                 record.topic(),
                 record.kafkaPartition(),
                 key,
-                key == null ? null : new Struct(key),
+                isInColumns ? new Struct(key) : record.key(),
                 columns,
                 new Struct(columns),
                 record.timestamp());
@@ -154,7 +167,8 @@ public final class RowMaker {
         tables.forget();
     }
 
-    private @Nullable Object value(SinkRecord record, Input input, Target target, int index) throws RowException {
+    private @Nullable Object value(SinkRecord record, Input input, Mapping mapping, int index) throws RowException {
+        Target target = mapping.target();
         boolean isKey = index < target.keys();
         try {
             Object given = input.source().value(record);
@@ -169,20 +183,28 @@ public final class RowMaker {
             }
             Object value = columnValues.fit(target.columns().get(index).type(), input.schema(), given);
             Loss loss = columnValues.loss();
-            if (loss != null
-                    && loss.isOfNarrowColumn()
-                    && tables.mayGrow(target.table(), target.columns().get(index))) {
-                throw new ValueException("needs a wider column");
+            if (mapping.isBehind(record, index)) {
+                throw new ValueException("needs the wider type of its field");
             }
-            if (loss != null && isKey && loss.mergesKeys()) {
-                throw new ValueException("is part of the primary key and " + loss.description());
-            }
-            if (loss != null && loss != Loss.TEXT_AS_NUMBER && warnings.add(place(target, index) + loss)) {
-                LOG.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
+            if (loss != null) {
+                accept(loss, target, index);
             }
             return value;
         } catch (ValueException e) {
             throw new RowException(place(target, index) + " " + e.reason());
+        }
+    }
+
+    private void accept(Loss loss, Target target, int index) throws ValueException {
+        if (loss.isOfNarrowColumn()
+                && tables.mayGrow(target.table(), target.columns().get(index))) {
+            throw new ValueException("needs a wider column");
+        }
+        if (index < target.keys() && loss.mergesKeys()) {
+            throw new ValueException("is part of the primary key and " + loss.description());
+        }
+        if (loss != Loss.TEXT_AS_NUMBER && warnings.add(place(target, index) + loss)) {
+            LOG.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
         }
     }
 
@@ -228,6 +250,7 @@ public final class RowMaker {
                 value,
                 isRefused,
                 isLoss,
+                mapping.isBehind(record, index),
                 mapping.own().get(input.column().name()));
         List<Column> keys =
                 mapping.inputs().stream().map(Input::column).filter(Column::key).toList();
@@ -318,11 +341,17 @@ public final class RowMaker {
             tables.requireUniqueKey(target);
         }
         Map<String, ColumnDefinition> own = tables.ownColumns(shape.record());
-        boolean isBehind = IntStream.range(0, columns.size())
-                .anyMatch(i -> tables.isBehind(
-                        target.table(),
-                        columns.get(i),
-                        own.get(inputs.get(i).column().name())));
-        return new Mapping(target, inputs, shape.keyInValue(), own, isBehind);
+        BitSet behind = new BitSet();
+        for (int i = 0; i < columns.size() && !deletes; i++) {
+            Input input = inputs.get(i);
+            behind.set(
+                    i,
+                    tables.isBehind(
+                            target.table(),
+                            columns.get(i),
+                            input.schema(),
+                            own.get(input.column().name())));
+        }
+        return new Mapping(target, inputs, shape.keyInValue(), own, behind);
     }
 }

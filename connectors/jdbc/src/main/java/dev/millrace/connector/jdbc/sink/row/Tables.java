@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
@@ -100,8 +101,8 @@ public final class Tables {
         }
     }
 
-    boolean isBehind(TableName table, TableColumn column, @Nullable ColumnDefinition ofSource) {
-        return rules.evolves() && described != null && described.growth().isBehind(table, column, ofSource);
+    boolean isBehind(TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
+        return rules.evolves() && described != null && described.growth().isBehind(table, column, field, ofSource);
     }
 
     boolean mayGrow(TableName table, TableColumn column) {

@@ -48,6 +48,7 @@ final class TimeValues {
             "(?is)(?<time>\\d{1,3}:\\d\\d?(?::\\d\\d?)?|(?<=\\d{8}[T ]?)\\d{4}(?:\\d\\d)?|^\\d{6}(?=\\.))"
                     + "(?:[.,](?<fraction>\\d*?)0*(?!\\d))? ?(?<half>[AP]M\\b)?(?<rest>.*)");
 
+    private static final Pattern LONG_TIME = Pattern.compile("(-\\d{2,3}|\\d{3}):\\d\\d:\\d\\d");
     private static final Pattern MIDNIGHT = Pattern.compile("(?i)[0:]+(AM)?|12[0:]*AM");
     private static final Pattern YEAR_OR_ERA = Pattern.compile("(?i) \\d{4,}\\b| ?\\b(BC|AD)\\b");
     private static final Pattern LEAP_SECOND = Pattern.compile(":\\d+:60");
@@ -103,6 +104,13 @@ final class TimeValues {
             requireWhole(column, text);
         }
         return text;
+    }
+
+    /** Returns whether text is a time that only databases have. */
+    static boolean isSpecial(String text) {
+        return Times.isInfinite(text)
+                || BEYOND_THE_CALENDAR.matcher(text).lookingAt()
+                || LONG_TIME.matcher(text).lookingAt();
     }
 
     private static @Nullable Temporal parse(String text) throws ValueException {

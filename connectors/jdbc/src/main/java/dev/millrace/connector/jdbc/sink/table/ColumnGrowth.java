@@ -9,7 +9,9 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.type.ValueType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +37,7 @@ public final class ColumnGrowth {
      * @param value in Java's class; null if the row has none
      * @param isRefused whether the sink's own conversion refuses it
      * @param isChanged whether that takes it changed, once the column is known not to grow
+     * @param isBehind see {@link #isBehind}
      * @param definition the source's, if it is of this engine
      */
     public record Need(
@@ -42,6 +46,7 @@ public final class ColumnGrowth {
             @Nullable Object value,
             boolean isRefused,
             boolean isChanged,
+            boolean isBehind,
             @Nullable ColumnDefinition definition) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(ColumnGrowth.class);
@@ -97,12 +102,24 @@ public final class ColumnGrowth {
         return !fixed.contains(List.of(table, column.name())) && made(table, column) != null;
     }
 
-    /** Returns whether the source's column has got a wider type. The old one could take new values for others, as a date does 01/02/2020. */
-    public boolean isBehind(TableName table, TableColumn column, @Nullable ColumnDefinition ofSource) {
-        MadeColumn made = ofSource == null || !mayGrow(table, column) ? null : made(table, column);
-        return made != null
-                && ofSource != null
-                && !made.sourceType().isEmpty()
+    /**
+     * Returns whether the source's column has got a wider type, or the field has become text. The old type could take new values
+     * for others, as a date does 01/02/2020.
+     */
+    public boolean isBehind(
+            TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
+        MadeColumn made = mayGrow(table, column) ? made(table, column) : null;
+        if (made == null) {
+            return false;
+        }
+        if (ofSource == null) {
+            return made.sourceType().isEmpty()
+                    && field != null
+                    && ConnectTypes.valueType(field) == ValueType.STRING
+                    && column.type().kind() != ColumnType.Kind.TEXT
+                    && types.holdsAsText(column.type());
+        }
+        return !made.sourceType().isEmpty()
                 && !ofSource.type().equals(made.sourceType())
                 && engine.fragments().isType(ofSource.type())
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
@@ -139,15 +156,18 @@ public final class ColumnGrowth {
             return true;
         }
         String ofSource = need.definition() == null ? "" : need.definition().type();
-        boolean follows = isBehind(table, column, need.definition());
+
         // A JSON column is kept for the source's own, and so is any whose document is malformed.
         boolean needsMore = value != null
                 && (column.type().kind() == ColumnType.Kind.JSON
                         ? need.isChanged() && made.sourceType().isEmpty()
                         : need.isRefused() || need.isChanged() || types.isBeyond(column.type(), value));
-        String wider = follows
-                ? ofSource
-                : needsMore && value != null ? types.of(column.type(), need.field(), keys, value) : null;
+        String wider = null;
+        if (need.isBehind()) {
+            wider = ofSource.isEmpty() ? engine.dialect().types().declaration(need.field(), keys) : ofSource;
+        } else if (needsMore && value != null) {
+            wider = types.of(column.type(), need.field(), keys, value);
+        }
         if (wider != null && widen(table, column, wider, ofSource)) {
             return true;
         }
@@ -176,6 +196,10 @@ public final class ColumnGrowth {
     private boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
+        // The columns of a foreign key must have one type, and their tables grow one after the other.
+        if (refusal != null && new Suspension(statements, notes).suspendOnColumn(table, column.name())) {
+            refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
+        }
         if (refusal != null) {
             LOG.warn(
                     "Column '{}' of table {} can't grow to hold a new value; widen it by hand: {}",

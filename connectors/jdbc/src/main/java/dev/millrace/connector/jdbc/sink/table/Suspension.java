@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +20,7 @@ record Suspension(Statements statements, TableNotes notes) {
 
     /** Returns whether it has dropped one. The foreign keys go first, since they may need a unique key. */
     boolean suspend(TableName table) {
-        notes.reload();
-        TableNote own = notes.own().stream()
-                .filter(note -> note.name().equals(table))
-                .findFirst()
-                .orElse(null);
+        TableNote own = noteOf(table);
         if (own == null || own.addedConstraints().isEmpty()) {
             return false;
         }
@@ -33,6 +30,32 @@ record Suspension(Statements statements, TableNotes notes) {
                     note.origin().name(), each -> each.parent() != null && (note.equals(own) || own.isParentOf(each)));
         }
         return drop(own.origin().name(), each -> true) || dropped;
+    }
+
+    /** Drops the foreign keys from and to a column. Returns whether there was one. */
+    boolean suspendOnColumn(TableName table, String column) {
+        TableNote own = noteOf(table);
+        if (own == null) {
+            return false;
+        }
+        boolean dropped = false;
+        for (TableNote note : notes.own()) {
+            dropped |= drop(
+                    note.origin().name(),
+                    each -> each.parent() != null
+                            && ((note.equals(own) && each.columns().contains(column))
+                                    || (own.isParentOf(each)
+                                            && each.parent().columns().contains(column))));
+        }
+        return dropped;
+    }
+
+    private @Nullable TableNote noteOf(TableName table) {
+        notes.reload();
+        return notes.own().stream()
+                .filter(note -> note.name().equals(table))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Forgets a constraint that the user has dropped already. */

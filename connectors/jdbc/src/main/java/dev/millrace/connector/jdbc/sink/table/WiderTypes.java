@@ -155,9 +155,7 @@ final class WiderTypes {
             case TEXT, PADDED_TEXT ->
                 (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
-                        : wide.kind() == Kind.TEXT
-                                && !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY)
-                                        .contains(kind);
+                        : wide.kind() == Kind.TEXT && holdsAsText(narrow);
             case ENUM -> kind == Kind.ENUM && labels(wide).containsAll(labels(narrow));
             case TIME, TIME_WITH_ZONE -> kind == wide.kind() && wide.scale() >= narrow.scale();
             case TIMESTAMP, TIMESTAMP_WITH_ZONE ->
@@ -169,6 +167,10 @@ final class WiderTypes {
             case BYTES -> kind == Kind.BYTES;
             default -> wide.equals(narrow);
         };
+    }
+
+    boolean holdsAsText(ColumnType type) {
+        return !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY).contains(type.kind());
     }
 
     private static List<String> labels(ColumnType type) {
