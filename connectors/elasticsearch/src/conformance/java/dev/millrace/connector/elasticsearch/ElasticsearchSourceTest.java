@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.millrace.connector.elasticsearch.FaultyProxy.Fault;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +83,25 @@ class ElasticsearchSourceTest {
                     .containsExactlyInAnyOrderElementsOf(ids(all.subList(kept, all.size())));
             restarted.stop();
         }
+    }
+
+    @Test
+    void an_empty_index_is_described_before_the_start_and_by_one_record() throws Exception {
+        TestIndex index = index(TestIndex.newName("orders"), 2, NUMBER);
+        SourceWorker worker = worker(index.name, "table.definition.header", "true");
+
+        SourceRecord described = new ElasticsearchSourceConnector()
+                .describeTables(worker.configs())
+                .get(0);
+        List<SourceRecord> records = worker.start(2).readAll();
+
+        assertThat(described.valueSchema().field("n").schema()).isEqualTo(Schema.OPTIONAL_INT64_SCHEMA);
+        assertThat(records).hasSize(1);
+        assertThat(TableDescription.of(records.get(0)).columns().fields())
+                .isEqualTo(described.valueSchema().fields());
+        SourceWorker restarted = worker(index.name, "table.definition.header", "true");
+        restarted.store(records);
+        assertThat(restarted.start(1).readAll()).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
+import dev.millrace.connector.elasticsearch.source.IndexDescriptions;
 import dev.millrace.connector.elasticsearch.source.IndexLookup;
 import dev.millrace.connector.elasticsearch.source.IndexMonitor;
 import dev.millrace.connector.elasticsearch.source.SourceSettings;
@@ -22,6 +23,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ConnectorTransactionBoundaries;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.util.ConnectorUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,6 +65,11 @@ public final class ElasticsearchSourceConnector extends SourceConnector {
     @Override
     public Config validate(Map<String, String> settings) {
         return SettingException.validate(SourceSettings.DEFINITION, settings, ElasticsearchSourceConfig::new);
+    }
+
+    /** Returns the topics and schemas of the records. Millrace's worker finds this method by its name. */
+    public List<SourceRecord> describeTables(Map<String, String> settings) {
+        return IndexDescriptions.of(new ElasticsearchSourceConfig(settings));
     }
 
     /**

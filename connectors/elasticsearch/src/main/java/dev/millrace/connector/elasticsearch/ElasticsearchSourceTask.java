@@ -92,8 +92,15 @@ public final class ElasticsearchSourceTask extends SourceTask {
                 LOG.info(
                         "Index was deleted and created again, and is read from its beginning: index={}", shard.index());
             }
-            return new ShardReader(
+            var reader = new ShardReader(
                     shard, config, rest, position, Origin.of(shard, hasField, offsets::offsets), warnings);
+            if (config.describesEmpty()
+                    && shard.number() == 0
+                    && offset == null
+                    && offsets.offset(shard.descriptionPartition()) == null) {
+                reader.describeIfEmpty();
+            }
+            return reader;
         } catch (IllegalArgumentException e) {
             throw new ConnectException(
                     "index " + shard.index() + ": " + e.getMessage()

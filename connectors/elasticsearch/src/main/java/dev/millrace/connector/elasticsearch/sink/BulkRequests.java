@@ -33,6 +33,7 @@ final class BulkRequests {
                             ? index
                             : index.version(change.version()).versionType(VersionType.ExternalGte);
                 });
+            case PREPARE -> throw new IllegalArgumentException("a preparation is not sent");
             case CREATE ->
                 operation.create(
                         create -> create.index(change.index()).id(change.id()).document(json(document.json())));

@@ -55,7 +55,7 @@ final class BulkSender {
     }
 
     /**
-     * Makes a document, and prepares its index. Returns null for a record that is refused.
+     * Makes a document, and prepares its index. Returns null for a record that is refused, or needs no request.
      *
      * @throws ConnectException in one line, when the task has to fail
      */
@@ -66,6 +66,10 @@ final class BulkSender {
             try {
                 byte[] json = change.action() == Action.DELETE ? NO_DOCUMENT : indexes.document(change);
                 attempts.progressed();
+                if (change.action() == Action.PREPARE) {
+                    finished.accept(delivery);
+                    return null;
+                }
                 return new Document(delivery, json);
             } catch (DocumentException e) {
                 refuse(delivery, e.reason());

@@ -95,6 +95,10 @@ public final class ElasticsearchSourceConfig {
         return settings.getList(SourceSettings.INDEXES);
     }
 
+    public boolean describesEmpty() {
+        return hasSchema() && settings.getBoolean(SourceSettings.TABLE_DEFINITIONS);
+    }
+
     public List<Shard> shards() {
         return shards;
     }

@@ -8,10 +8,12 @@ import dev.millrace.connector.elasticsearch.source.mapping.Findings;
 import dev.millrace.connector.elasticsearch.source.mapping.Hit;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Schema;
@@ -79,6 +81,25 @@ final class RecordMaker {
             widened = findings.widened();
             reader = DocumentReader.of(topic, mapping, config.arrays(), widened, addsFields);
         }
+    }
+
+    /** Returns a record with the topic and the schemas of these records; nothing while the mapping has no fields. */
+    Optional<SourceRecord> description(boolean isEmpty) {
+        return columns()
+                .map(columns -> new SourceRecord(
+                        Map.of(), Map.of("empty", isEmpty), topic, Schema.STRING_SCHEMA, null, columns, null));
+    }
+
+    /** Returns the record that stands for an empty index. */
+    Optional<SourceRecord> ofEmptyIndex() {
+        Map<String, Object> offset = new Position(config.field() == null ? null : 0L, -1).toOffset(shard);
+        return columns().map(columns -> new TableDescription(columns, List.of())
+                .toRecord(shard.descriptionPartition(), offset, topic, Schema.STRING_SCHEMA));
+    }
+
+    private Optional<Schema> columns() {
+        return Optional.ofNullable(reader.schema())
+                .filter(columns -> !columns.fields().isEmpty());
     }
 
     private SourceRecord record(JsonNode json, Position position) {

@@ -79,6 +79,21 @@ final class ShardClient {
         return hits(rest.send("POST", Rest.path(shard.target(), "_search"), COMPLETE, search));
     }
 
+    /** Returns whether the index, alias or data stream has no document that the query selects. */
+    boolean isSourceEmpty(@Nullable JsonNode query) throws IOException {
+        ObjectNode search = JsonNodeFactory.instance
+                .objectNode()
+                .put("size", 1)
+                .put("_source", false)
+                .put("terminate_after", 1);
+        return hits(rest.send(
+                        "POST",
+                        Rest.path(shard.source(), "_search"),
+                        COMPLETE,
+                        query == null ? search : search.set("query", query)))
+                .isEmpty();
+    }
+
     String openPointInTime() throws IOException {
         Map<String, String> parameters = Map.of("keep_alive", KEEP_ALIVE, "preference", preference());
         return rest.send("POST", Rest.path(shard.target(), "_pit"), parameters, null)

@@ -45,6 +45,7 @@ public final class ShardReader {
 
     private long dueAtMs;
     private boolean isCaughtUp;
+    private boolean describesEmpty;
 
     /**
      * @param position the last document that was read; null for none
@@ -64,6 +65,11 @@ public final class ShardReader {
         this.position = position;
         this.origin = origin;
         this.warnings = warnings;
+    }
+
+    /** Makes the first round describe an index without documents. */
+    public void describeIfEmpty() {
+        describesEmpty = true;
     }
 
     Shard shard() {
@@ -98,6 +104,14 @@ public final class ShardReader {
      * @throws ConnectException in one line, when the task has to fail
      */
     void read(LongSupplier clock, Pages pages) throws IOException, InterruptedException {
+        if (describesEmpty && client.isSourceEmpty(config.query())) {
+            records.mapping(client.mapping());
+            List<SourceRecord> description = records.ofEmptyIndex().stream().toList();
+            if (!description.isEmpty()) {
+                pages.accept(new Page(description, true));
+            }
+        }
+        describesEmpty = false;
         Searches all = searches == null ? begin() : searches;
         searches = all;
         if (all == null) {

@@ -15,6 +15,7 @@ public final class SourceSettings {
     static final String DELAY_MS = "delay.interval.ms";
     static final String FORMAT = "output.format.value";
     static final String ARRAYS = "field.as.array.include";
+    static final String TABLE_DEFINITIONS = "table.definition.header";
     static final String METADATA = "document.metadata";
     static final String POLL_INTERVAL_MS = "poll.interval.ms";
     static final String INDEX_POLL_INTERVAL_MS = "index.poll.interval.ms";
@@ -79,6 +80,12 @@ public final class SourceSettings {
                     Importance.LOW,
                     "The place of the document's index, id and version in a record: none, headers (elasticsearch.index"
                             + " and so on) or fields (_index, _id, _version).")
+            .define(
+                    TABLE_DEFINITIONS,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    Importance.LOW,
+                    "Whether an empty index has one record without a value, from whose header Millrace's sinks create its target.")
             .define(
                     POLL_INTERVAL_MS,
                     ConfigDef.Type.LONG,

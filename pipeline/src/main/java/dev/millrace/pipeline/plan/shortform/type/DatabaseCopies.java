@@ -68,8 +68,7 @@ public final class DatabaseCopies {
             if (targets.isEmpty() || isShared) {
                 continue;
             }
-            if ((readsTables(source) || (source.readsFiles() && source.keepsColumns()))
-                    && targets.stream().allMatch(DatabaseCopies::takesDescriptions)) {
+            if (givesDescriptions(source) && targets.stream().allMatch(DatabaseCopies::takesDescriptions)) {
                 source.draft().set("table.definition.header", "true");
             }
             if (readsTables(source)
@@ -79,6 +78,15 @@ public final class DatabaseCopies {
                 source.draft().set(MIXED_TYPES, "true");
             }
         }
+    }
+
+    /** The key of an index is made by a transformation, which needs a value. */
+    private static boolean givesDescriptions(End source) {
+        return source.keepsColumns()
+                && (source.is(JdbcSource.CONNECTOR_CLASS)
+                        || source.readsFiles()
+                        || (source.is(new ElasticsearchSource().connectorClass())
+                                && RecordKeys.PRIMARY.after(source.draft().config()) == RecordKeys.PRIMARY));
     }
 
     /** A file sink that writes other parts of a record than its value would show the header. */

@@ -46,6 +46,8 @@ public record Change(
         /** Merges the fields into an existing document, or writes a new one. */
         UPSERT,
         /** Deletes the document. */
-        DELETE
+        DELETE,
+        /** Only prepares the index for the document. */
+        PREPARE
     }
 }

@@ -9,8 +9,11 @@ import dev.millrace.rows.connect.ValueText;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Set;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +75,7 @@ public final class ChangeMaker {
      */
     public @Nullable Change make(SinkRecord record) throws DocumentException {
         if (record.value() == null) {
-            return TableDescription.isAllOf(record) ? null : deletion(record);
+            return TableDescription.isAllOf(record) ? preparation(record) : deletion(record);
         }
         String index = rules.index().of(record);
         String id = id(record);
@@ -97,6 +100,27 @@ public final class ChangeMaker {
             return change == null || !change.replacesByKey() ? null : Arrays.asList(change.index(), change.id());
         } catch (DocumentException e) {
             return null; // The task reports it.
+        }
+    }
+
+    /** An empty table gets the index and the mapping that a row of nulls would. */
+    private @Nullable Change preparation(SinkRecord record) throws DocumentException {
+        if (rules.toDataStream() || rules.upserts() || rules.index().hasFields()) {
+            return null;
+        }
+        try {
+            Schema columns = Objects.requireNonNull(TableDescription.of(record)).columns();
+            SinkRecord row = record.newRecord(
+                    record.topic(),
+                    record.kafkaPartition(),
+                    null,
+                    null,
+                    columns,
+                    new Struct(columns),
+                    record.timestamp());
+            return new Change(row, rules.index().of(record), null, Action.PREPARE, null, false, null);
+        } catch (ValueException e) {
+            throw new DocumentException("the record " + e.reason());
         }
     }
 

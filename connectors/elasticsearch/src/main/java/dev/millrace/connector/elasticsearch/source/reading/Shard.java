@@ -31,6 +31,11 @@ public record Shard(
         return partition(index, number);
     }
 
+    /** Returns the source partition of the record that stands for an empty index. */
+    public Map<String, String> descriptionPartition() {
+        return Map.of(PARTITION, source + SEPARATOR + "columns");
+    }
+
     static Map<String, String> partition(String index, int number) {
         return Map.of(PARTITION, index + SEPARATOR + number);
     }

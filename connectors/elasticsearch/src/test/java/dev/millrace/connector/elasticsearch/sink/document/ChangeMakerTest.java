@@ -119,7 +119,7 @@ class ChangeMakerTest {
     void the_record_for_an_empty_table_deletes_nothing() throws DocumentException {
         var empty = new SinkRecord("orders", 2, null, "0", null, null, 7);
         empty.headers().add(new TableDescription(SchemaBuilder.struct().build(), List.of()).header());
-        assertThat(maker(NullValues.DELETE).make(empty)).isNull();
+        assertThat(maker(NullValues.DELETE).make(empty).action()).isEqualTo(Change.Action.PREPARE);
     }
 
     @Test
