@@ -6,6 +6,7 @@ import static java.util.Arrays.asList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.connect.ConnectValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -232,15 +233,45 @@ class GeneratedSchemaTest {
         }
 
         @Test
-        void stays_the_same_in_a_later_run() throws IOException {
-            Path file = write("a.csv", "price\n2.50\n");
+        void grows_in_a_later_run_and_stays_so() throws Exception {
+            Path file = write("a.csv", "price,count,zone,day\n2.50,1,10,2024-03-01\n");
             readExactly();
-            Files.writeString(file, "0.125\n", StandardOpenOption.APPEND);
-            assertThatThrownBy(this::readExactly)
-                    .hasMessageContaining("a.csv:3: malformed row")
-                    .hasMessageContaining(
-                            "is no decimal(2), the type of the first rows (field.price.type=decimal would");
-            assertThat(readExactly("field.price.type", "decimal")).hasSize(1);
+            Files.writeString(file, "0.125,1.5,007,2024-03-01 10:00:00\n", StandardOpenOption.APPEND);
+            SourceRecord wide = readExactly().get(0);
+            write("b.csv", "price,count,zone,day\n3.50,2,11,2024-03-02\n");
+
+            assertThat(ConnectValues.toJava(null, wide.value()))
+                    .asString()
+                    .startsWith("{price=0.125, count=1.5, zone=007, day=2024-03-01T10:00");
+            assertThat(readExactly()).extracting(SourceRecord::valueSchema).containsExactly(wide.valueSchema());
+        }
+
+        @Test
+        void becomes_no_text_if_malformed_rows_are_left_out() throws IOException {
+            Path file = write("a.csv", "id;count\n1;2\n");
+            readExactly();
+            Files.writeString(file, "2;n/a\n3;1.500\n4;5\n", StandardOpenOption.APPEND);
+
+            assertThat(readExactly("malformed.rows", "skip"))
+                    .extracting(record -> ((Struct) record.value()).get("count"))
+                    .containsExactly(5L);
+        }
+
+        @Test
+        void is_surveyed_again_when_a_large_file_has_changed_since_its_description() throws IOException {
+            Path file = write("a.csv", "zone,note\n" + ("10," + "x".repeat(500) + "\n").repeat(3_000));
+            Map<String, String> all = settings(
+                    "input.path",
+                    folder.toString(),
+                    "schema.generation.enabled",
+                    "true",
+                    "schema.generation.exact",
+                    "true");
+            assertThat(types(new CsvSourceConnector().describeTables(all).get(0)))
+                    .startsWith(Schema.Type.INT64);
+            Files.writeString(file, "007,x\n", StandardOpenOption.APPEND);
+
+            assertThat(types(read(all).get(0))).startsWith(Schema.Type.STRING);
         }
     }
 

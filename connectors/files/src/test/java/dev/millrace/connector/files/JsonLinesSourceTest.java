@@ -178,6 +178,15 @@ class JsonLinesSourceTest {
     }
 
     @Test
+    void makes_numbers_text_for_a_later_code_that_would_end_the_task() throws Exception {
+        Object[] settings = {"malformed.rows", "fail", "json.mixed.values", "string"};
+        append("{'zip':10115}\n");
+        read(settings);
+        append("{'zip':'01067'}\n{'zip':20095}\n");
+        assertThat(read(settings)).containsExactly("{'zip':'01067'}", "{'zip':'20095'}");
+    }
+
+    @Test
     void keeps_an_object_with_data_as_names_as_json_and_stores_many_types() throws Exception {
         String fields =
                 IntStream.range(0, 300).mapToObj(i -> "'f" + i + "':" + i).collect(Collectors.joining(","));

@@ -17,18 +17,20 @@ import org.jspecify.annotations.Nullable;
 /** The rows of a CSV file. */
 public final class CsvRows implements RowCursor {
 
-    private final FileTable table;
+    private FileTable table;
     private final RowReader reader;
     private final boolean endIsFinal;
     private final ColumnWarnings warnings;
-    private final Map<String, Object> formatState;
+    private final TypeGrowth growth;
+    private Map<String, Object> formatState;
     private @Nullable Row current;
 
-    CsvRows(FileTable table, RowReader reader, boolean endIsFinal, ColumnWarnings warnings) {
+    CsvRows(FileTable table, RowReader reader, boolean endIsFinal, TypeGrowth growth) {
         this.table = table;
         this.reader = reader;
         this.endIsFinal = endIsFinal;
-        this.warnings = warnings;
+        this.warnings = growth.warnings();
+        this.growth = growth;
         this.formatState = table.start().toFormatState();
     }
 
@@ -53,10 +55,20 @@ public final class CsvRows implements RowCursor {
 
     @Override
     public Struct value() throws MalformedRowException {
-        if (row() instanceof Row.Parsed parsed) {
-            return table.shape().value(parsed.columns(), warnings);
+        if (!(row() instanceof Row.Parsed parsed)) {
+            throw new MalformedRowException(((Row.Malformed) row()).reason());
         }
-        throw new MalformedRowException(((Row.Malformed) row()).reason());
+        try {
+            return table.shape().value(parsed.columns(), warnings);
+        } catch (MalformedRowException e) {
+            FileTable wider = growth.toHold(table, parsed);
+            if (wider == null) {
+                throw e;
+            }
+            table = wider;
+            formatState = wider.start().toFormatState();
+            return wider.shape().value(parsed.columns(), warnings);
+        }
     }
 
     @Override

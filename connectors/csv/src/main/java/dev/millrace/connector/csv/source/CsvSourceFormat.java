@@ -62,7 +62,7 @@ public final class CsvSourceFormat implements SourceFormat {
 
     @Override
     public void restore(Map<String, Object> formatState) {
-        types.putAbsent(TableStart.ofFormatState(formatState).types());
+        types.restore(TableStart.ofFormatState(formatState).types());
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class CsvSourceFormat implements SourceFormat {
         RowReader reader = position == null
                 ? table.header().rows(file.bytes(), config)
                 : table.header().rows(file.bytes(), config, position.offset(), position.line());
-        return new CsvRows(table, reader, file.endIsFinal(), warnings);
+        return new CsvRows(table, reader, file.endIsFinal(), growth(file));
     }
 
     @Override
@@ -87,7 +87,11 @@ public final class CsvSourceFormat implements SourceFormat {
         FileTable table = table(file, TableStart.ofFormatState(formatState), TopicTypes.ofFirstRows());
         return table == null
                 ? null
-                : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), warnings);
+                : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), growth(file));
+    }
+
+    private TypeGrowth growth(SourceFile file) {
+        return new TypeGrowth(file.path(), config, types, warnings);
     }
 
     /** A column that only some files have is optional. */

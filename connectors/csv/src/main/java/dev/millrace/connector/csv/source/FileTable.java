@@ -51,6 +51,15 @@ record FileTable(FileHeader header, TableStart start, RowShape shape, Map<String
             start = start.withTypes(found.types());
             numberSettings = found.numberSettings();
         }
+        return of(path, header, start, config, numberSettings);
+    }
+
+    static FileTable of(
+            Location path,
+            FileHeader header,
+            TableStart start,
+            CsvSourceConfig config,
+            Map<String, List<String>> numberSettings) {
         try {
             return new FileTable(
                     header,

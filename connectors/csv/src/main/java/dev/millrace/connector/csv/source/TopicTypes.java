@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Owns the types of the columns that a task has written, which stay the same from file to file. One thread at a time. */
+/** Owns the types of the columns that a task has written, which only grow from file to file. One thread at a time. */
 public final class TopicTypes {
 
     private final Map<String, FoundType> types = new HashMap<>();
@@ -27,7 +27,8 @@ public final class TopicTypes {
     /** Returns types for which all files of the input decide, if the settings ask for exact ones. */
     public static TopicTypes ofInput(CsvSourceConfig config, InputFiles input, ColumnWarnings warnings) {
         return config.findsExactTypes()
-                ? new TopicTypes(columns -> new TypeSurvey(config, columns, warnings).of(input.listPresent()))
+                ? new TopicTypes(columns ->
+                        RecentSurveys.of(config, columns, input.listPresent()).report(warnings))
                 : ofFirstRows();
     }
 
@@ -47,7 +48,8 @@ public final class TopicTypes {
         types.putAll(found);
     }
 
-    void putAbsent(Map<String, FoundType> found) {
-        found.forEach(types::putIfAbsent);
+    void restore(Map<String, FoundType> found) {
+        found.forEach((column, type) ->
+                types.merge(column, type, (known, other) -> other.isWiderThan(known) ? other : known));
     }
 }

@@ -32,26 +32,35 @@ final class TypeSurvey {
     /** The first record waits for the survey, and so does a task's stop. So much takes a few seconds. */
     private static final long BYTES_MAX = 50_000_000;
 
+    /** @param types of the columns that have a value */
+    record Result(Map<String, FoundType> types, Map<String, OddCell> oddCells, long bytesRead) {
+
+        /** Warns of odd cells, and returns the types. */
+        Map<String, FoundType> report(ColumnWarnings warnings) {
+            oddCells.forEach((column, cell) -> cell.maybeWarn(column, warnings));
+            return types;
+        }
+    }
+
     private record Column(int index, String name, TypeSearch search) {}
 
     private final CsvSourceConfig config;
-    private final ColumnWarnings warnings;
+
     private final @Nullable String nullText;
     private final Map<String, TypeSearch> searches = new HashMap<>();
     private final Map<String, OddCell> oddCells = new LinkedHashMap<>();
     private long bytesLeft = BYTES_MAX;
 
-    TypeSurvey(CsvSourceConfig config, List<String> columns, ColumnWarnings warnings) {
+    TypeSurvey(CsvSourceConfig config, List<String> columns) {
         this.config = config;
-        this.warnings = warnings;
+
         this.nullText = config.nullText();
         columns.stream()
                 .filter(config::leavesTypeOpen)
                 .forEach(column -> searches.put(column, config.typeSearch(column)));
     }
 
-    /** Returns the types of the columns that have a value in these files. */
-    Map<String, FoundType> of(List<Location> files) {
+    Result of(List<Location> files) {
         for (int i = 0; i < files.size() && bytesLeft > 0; i++) {
             Location file = files.get(i);
             try (FileBytes bytes = FileBytes.open(file)) {
@@ -66,14 +75,13 @@ final class TypeSurvey {
                 LOG.debug("can't look for types: file={} error={}", file, e.toString());
             }
         }
-        oddCells.forEach((column, cell) -> cell.maybeWarn(column, warnings));
         Map<String, FoundType> types = new HashMap<>();
         searches.forEach((column, search) -> {
             if (search.count() > 0) {
                 types.put(column, search.type());
             }
         });
-        return types;
+        return new Result(types, oddCells, BYTES_MAX - bytesLeft);
     }
 
     private void read(Location file, FileBytes bytes, FileHeader header) throws IOException {

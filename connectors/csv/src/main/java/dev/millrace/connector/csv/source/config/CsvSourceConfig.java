@@ -13,6 +13,7 @@ import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.SettingException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -97,12 +98,23 @@ public final class CsvSourceConfig {
         return findsExactTypes() && !given.containsKey(Settings.IGNORE_BLANKS);
     }
 
+    public boolean isKey(String column) {
+        return schemas.key().fields().stream().anyMatch(column::equalsIgnoreCase);
+    }
+
+    /** Returns the connector's own settings among the given ones. Equal ones read a file alike. */
+    public Map<String, String> ownSettings() {
+        Map<String, String> own = new HashMap<>(given);
+        own.keySet().retainAll(settings.values().keySet());
+        return own;
+    }
+
     /** Starts the search for the type of a column. */
     public TypeSearch typeSearch(String column) {
         TypeSearch.Mode mode;
         if (!findsExactTypes()) {
             mode = TypeSearch.Mode.PLAIN;
-        } else if (schemas.key().fields().stream().anyMatch(column::equalsIgnoreCase)) {
+        } else if (isKey(column)) {
             mode = TypeSearch.Mode.EXACT_KEY;
         } else {
             mode = files.follow() ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;

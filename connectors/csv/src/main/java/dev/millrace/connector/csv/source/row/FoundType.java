@@ -87,6 +87,21 @@ public record FoundType(String name, @Nullable String format) {
         });
     }
 
+    /** Returns the types other than text that hold the values of this one, and may hold a cell of another. */
+    public List<FoundType> widerFor(FoundType ofCell) {
+        if (isNumber()) {
+            return List.of(new FoundType(DECIMAL.name, equals(WHOLE) && ofCell.isNumber() ? ofCell.format : format));
+        }
+        return name.equals("date") && format == null && ofCell.format == null && ofCell.name.startsWith("timestamp")
+                ? List.of(ofCell)
+                : List.of();
+    }
+
+    /** Returns whether a column of another type may have grown to this one. */
+    public boolean isWiderThan(FoundType other) {
+        return equals(TEXT) || other.widerFor(this).contains(this);
+    }
+
     boolean isNumber() {
         return name.equals(WHOLE.name) || name.equals(FRACTION.name) || name.startsWith(DECIMAL.name);
     }

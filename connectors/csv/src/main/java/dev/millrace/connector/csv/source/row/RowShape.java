@@ -5,6 +5,7 @@ import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.rows.connect.FieldSetter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -115,6 +116,22 @@ public final class RowShape {
             }
         }
         return value;
+    }
+
+    /** Returns the indexes of the cells whose text is no value of their field. */
+    public List<Integer> unfitColumns(String[] row) {
+        List<Integer> unfit = new ArrayList<>();
+        for (int i = 0; i < fields.length; i++) {
+            String text = columns[i] < 0 || columns[i] >= row.length ? null : row[columns[i]];
+            try {
+                if (text != null && !text.isBlank() && !text.equals(nullText)) {
+                    specs[i].value(fields[i].schema(), text);
+                }
+            } catch (MalformedRowException e) {
+                unfit.add(columns[i]);
+            }
+        }
+        return unfit;
     }
 
     private @Nullable Object converted(int field, @Nullable String text, ColumnWarnings warnings)

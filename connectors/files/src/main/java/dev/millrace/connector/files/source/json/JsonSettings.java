@@ -6,6 +6,7 @@ import dev.millrace.connector.files.source.json.type.RecordDecoder;
 import dev.millrace.connector.files.source.json.type.SelectedFields;
 import dev.millrace.connector.files.source.json.type.TypeRules;
 import dev.millrace.connector.storage.source.config.FileSettings;
+import dev.millrace.connector.storage.source.config.MalformedRows;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.text.TimeFormat;
@@ -198,11 +199,15 @@ public final class JsonSettings {
         }
     }
 
+    /** A user who sets malformed records aside wants the types to stay, and so may one who has chosen none of these rules. */
     TypeRules typeRules() {
+        List<String> structFields = settings.getList(STRUCT_FIELDS);
+        boolean mixesAsText = settings.getString(MIXED_VALUES).equals("string");
         return new TypeRules(
                 declared,
-                settings.getList(STRUCT_FIELDS),
-                settings.getString(MIXED_VALUES).equals("string"));
+                structFields,
+                mixesAsText,
+                (mixesAsText || structFields != null) && files().onMalformedRow() == MalformedRows.FAIL);
     }
 
     SourceConfig files() {

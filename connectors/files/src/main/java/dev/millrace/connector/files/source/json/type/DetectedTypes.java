@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Owns the types of a task's records. Records add fields and widen numbers. Values of different kinds make a field JSON text until
- * it is {@linkplain #settle settled}, and are malformed afterwards. One thread at a time.
+ * it is {@linkplain #settle settled}, and afterwards only if the rules say so. One thread at a time.
  */
 public final class DetectedTypes {
 
@@ -147,7 +147,7 @@ public final class DetectedTypes {
                 makeText(node);
                 return;
             }
-            if (node.isSettled) {
+            if (isFixed(node)) {
                 throw new ValueException("is no " + node.typeName() + ", the type of the first rows (field."
                                 + Printable.line(node.path) + ".type=json would hold it)")
                         .in(node.path);
@@ -163,7 +163,11 @@ public final class DetectedTypes {
         return rules.mixesAsText()
                 && node.depth == 1
                 && Traits.areScalarsWithText(node.traits | traits)
-                && (!node.isSettled || Traits.areScalarsWithText(node.traits));
+                && (!isFixed(node) || Traits.areScalarsWithText(node.traits));
+    }
+
+    private boolean isFixed(TypeNode node) {
+        return node.isSettled && !(rules.mixesLater() && node.depth == 1);
     }
 
     private void makeText(TypeNode node) {

@@ -51,6 +51,9 @@ final class StoredTypes {
         } else if (!"document".equals(tree) || rules.keepsDocuments(node.top)) {
             // A document whose fields are needed by now gets its types from the next records.
             node.traits |= Traits.ofType(String.valueOf(tree));
+            if ((node.traits & Traits.SCALARS) == Traits.SCALARS && Traits.areScalarsWithText(node.traits)) {
+                node.traits = Traits.SCALARS; // An earlier file may have had only numbers.
+            }
         }
     }
 }
