@@ -1,7 +1,9 @@
 package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.millrace.examples.End.Day;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,14 +32,18 @@ class DrawnCopiesIT {
     static Path folder;
 
     private static Terminal terminal;
+    private static ElasticsearchNode node;
 
     @BeforeAll
-    static void unpack() throws IOException {
+    static void start() throws IOException, ClassNotFoundException {
+        node = new ElasticsearchNode(folder);
         terminal = new Terminal(folder);
+        node.awaitStart();
     }
 
     @AfterAll
     static void close() throws IOException {
+        node.close();
         terminal.close();
     }
 
@@ -44,51 +51,83 @@ class DrawnCopiesIT {
     @EnumSource(End.Kind.class)
     void each_target_has_the_rows_of_the_source(End.Kind kind, @TempDir Path ends) throws IOException, SQLException {
         Random random = new Random(SEED * End.Kind.values().length + kind.ordinal());
-        End source = End.create(kind, ends.resolve("source"));
-        List<DrawnTable> tables = fill(source, random);
-        // These two keep the type of each value only for readers of their own kind.
-        boolean isAlone = kind == End.Kind.SQLITE || kind == End.Kind.JSONL;
-        if (isAlone) {
-            assertCopies(source, tables, EnumSet.of(kind), Files.createDirectory(ends.resolve("alone")));
+        End source = End.create(kind, ends.resolve("source"), node);
+        List<DrawnTable> tables = fill(source, Day.ONLY, random);
+        for (Copy copy : copies(source, tables, EnumSet.allOf(End.Kind.class), ends)) {
+            copy.assertRun("", DrawnTable::rows);
         }
-        assertCopies(
-                source, tables, isAlone ? EnumSet.complementOf(EnumSet.of(kind)) : EnumSet.allOf(End.Kind.class), ends);
     }
 
-    private static void assertCopies(End source, List<DrawnTable> tables, Set<End.Kind> kinds, Path ends)
+    /** A folder gets further files. A database gets wider tables, which are read again. The mapping of an index can't grow. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MYSQL", "PARQUET", "CSV", "JSONL"})
+    void each_target_grows_for_the_rows_of_a_second_day(End.Kind kind, @TempDir Path ends)
             throws IOException, SQLException {
-        List<End> targets = new ArrayList<>();
-        StringBuilder pipeline = new StringBuilder("name: drawn\nsources:\n" + source.asSources(tables) + "sinks:\n");
-        for (End.Kind kind : kinds) {
-            End target = End.create(kind, ends.resolve(kind.name()));
-            targets.add(target);
-            pipeline.append("  to" + kind.ordinal() + ": " + target.asSink() + "\n");
+        Random random = new Random(-SEED * End.Kind.values().length - kind.ordinal());
+        End source = End.create(kind, ends.resolve("source"), node);
+        List<DrawnTable> tables = fill(source, Day.FIRST, random);
+        List<Copy> copies = copies(source, tables, EnumSet.complementOf(EnumSet.of(End.Kind.ELASTICSEARCH)), ends);
+        for (Copy copy : copies) {
+            copy.assertRun("", table -> table.half(false));
         }
-        Path file = Files.writeString(ends.resolve("pipeline.yaml"), pipeline);
 
-        String output = terminal.run("bin/millrace run " + file + " --data " + ends.resolve("data"));
+        for (DrawnTable table : tables) {
+            source.write(table, Day.SECOND, random);
+        }
 
-        for (End target : targets) {
-            for (DrawnTable table : tables) {
-                assertThat(table.meanings(target.read(table)))
-                        .as(
-                                "seed %d, %s to %s, %s %s:%n%s",
-                                SEED, source.kind(), target.kind(), table.name(), table.columns(), output)
-                        .isEqualTo(table.meanings(table.rows()));
-            }
+        for (Copy copy : copies) {
+            copy.assertRun(source.isDatabase() ? " --fresh" : "", DrawnTable::rows);
         }
     }
 
-    /** An empty file of JSON Lines has no columns, and the name of a source is plain. */
-    private static List<DrawnTable> fill(End source, Random random) throws IOException, SQLException {
+    /** SQLite and JSON Lines keep the type of each value only for readers of their own kind. */
+    private static List<Copy> copies(End source, List<DrawnTable> tables, Set<End.Kind> kinds, Path ends) throws IOException { if (source.kind() != End.Kind.SQLITE && source.kind() != End.Kind.JSONL) {
+            return List.of(Copy.of(source, tables, kinds, ends));
+        }
+        EnumSet<End.Kind> own = EnumSet.of(source.kind());
+kinds.removeAll(own);
+        return List.of(
+                Copy.of(source, tables, own, Files.createDirectory(ends.resolve("alone"))),
+                Copy.of(source, tables, kinds, ends));
+    }
+
+    private record Copy(End source, List<DrawnTable> tables, List<End> targets, Path file) {
+
+        static Copy of(End source, List<DrawnTable> tables, Set<End.Kind> kinds, Path ends) throws IOException {
+            List<End> targets = new ArrayList<>();
+            StringBuilder pipeline =
+                    new StringBuilder("name: drawn\nsources:\n" + source.asSources(tables) + "sinks:\n");
+            for (End.Kind kind : kinds) {
+                End target = End.create(kind, ends.resolve(kind.name()), node);
+                targets.add(target);
+                pipeline.append("  to" + kind.ordinal() + ": " + target.asSink() + "\n");
+            }
+            return new Copy(source, tables, targets, Files.writeString(ends.resolve("pipeline.yaml"), pipeline));
+        }
+
+        void assertRun(String flags, Function<DrawnTable, List<List<String>>> rows) throws IOException {
+            String output = terminal.run("bin/millrace run " + file + " --data " + file.resolveSibling("data") + flags);
+            System.out.println(output);
+            assertAll("seed " + SEED, targets.stream().flatMap(target -> tables.stream()
+                    .map(table -> () -> assertThat(table.meanings(target.read(table)))
+                            .as("%s to %s, %s %s", source.kind(), target.kind(), table.name(), table.columns())
+                            .isEqualTo(table.meanings(rows.apply(table))))));
+        }
+    }
+
+    /** An empty file of JSON Lines has no columns. A table without a key that is read again arrives twice. */
+    private static List<DrawnTable> fill(End source, Day day, Random random) throws IOException, SQLException {
         List<DrawnTable> tables = new ArrayList<>();
-        for (DrawnTable drawn : DrawnTable.draw(random, TABLES)) {
-            DrawnTable table = source.isDatabase() ? drawn : drawn.named("t" + tables.size());
-            if (source.kind() == End.Kind.POSTGRESQL && tables.size() == 1) {
+        for (DrawnTable drawn : DrawnTable.draw(random, TABLES, day == Day.FIRST && source.isDatabase())) {
+            boolean inherits = source.kind() == End.Kind.POSTGRESQL && tables.size() == 1 && day == Day.ONLY;
+            DrawnTable table = drawn.named(
+                    source.kind().hasSchemas() && !inherits ? drawn.schema() : "",
+                    source.isDatabase() ? drawn.name() : source.plainName(tables.size()));
+            if (inherits) {
                 tables.add(table);
                 tables.add(source.addParent(table, random));
             } else if (source.kind() != End.Kind.JSONL || !table.rows().isEmpty()) {
-                source.write(table, random);
+                source.write(table, day, random);
                 tables.add(table);
             }
         }

@@ -12,10 +12,11 @@ import java.util.stream.IntStream;
 /**
  * A table that follows from a seed. Its first half of rows fits narrower types than the second.
  *
+ * @param schema empty for the usual one
  * @param keys the number of its first columns that are the key
  * @param rows the text of each value, or null
  */
-record DrawnTable(String name, List<Column> columns, int keys, List<List<String>> rows) {
+record DrawnTable(String schema, String name, List<Column> columns, int keys, List<List<String>> rows) {
 
     private static final List<String> NAMES =
             List.of("order", "Line Items", "straße", "a-b", "select", "Größe2", "it's", "x_1", "日付", "user");
@@ -30,6 +31,9 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
         CODE("int", "varchar(30)"),
         TEXT("varchar(30)", "varchar(30)"),
         DAY("date", "date"),
+        DAY_OR_TEXT("date", "varchar(30)"),
+        REAL("int", "double precision"),
+        FLAG("boolean", "boolean"),
         MOMENT("timestamp", "timestamp");
 
         final String narrow;
@@ -50,6 +54,9 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
                     BigDecimal.valueOf(random.nextInt(99_999), isWide ? 4 : 1).toPlainString();
                 case CODE -> isWide ? "0" + random.nextInt(9_999) : small;
                 case TEXT -> TEXTS.get(random.nextInt(TEXTS.size()));
+                case DAY_OR_TEXT -> isWide ? "week " + random.nextInt(52) : DAY.draw(random, false);
+                case REAL -> isWide ? String.valueOf(random.nextInt(99_999) / 64.0) : small;
+                case FLAG -> String.valueOf(random.nextBoolean());
                 case DAY ->
                     LocalDate.ofEpochDay(random.nextInt(40_000) - 10_000).toString();
                 case MOMENT ->
@@ -59,13 +66,16 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
         }
 
         boolean isNumber(boolean isWide) {
-            return (isWide ? wide : narrow).matches(".*int|decimal.*");
+            return (isWide ? wide : narrow).matches(".*int|decimal.*|double.*");
         }
 
         /** Returns one text for all forms of a value that mean the same. */
         String meaning(String text) {
-            if (text == null || this == CODE || this == TEXT || this == DAY) {
+            if (text == null || this == CODE || this == TEXT || this == DAY || this == DAY_OR_TEXT) {
                 return text;
+            }
+            if (this == FLAG) {
+                return text.replaceFirst("(?i)^(1|t|true)$", "yes").replaceFirst("(?i)^(0|f|false)$", "no");
             }
             return this == MOMENT
                     ? LocalDateTime.parse(text.replace(' ', 'T').replaceFirst("(Z|\\+00)$", ""))
@@ -76,15 +86,18 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
 
     record Column(String name, Type type) {}
 
-    static List<DrawnTable> draw(Random random, int count) {
+    static List<DrawnTable> draw(Random random, int count, boolean needsKeys) {
         List<String> names = shuffled(random);
         return IntStream.range(0, count)
-                .mapToObj(i -> draw(random, names.get(i), i == 0 ? 0 : 2 + random.nextInt(30)))
+                .mapToObj(i -> draw(
+                        random,
+                        names.get(i),
+                        i == 0 ? 0 : 2 + random.nextInt(30),
+                        random.nextInt(needsKeys ? 1 : 0, 3)))
                 .toList();
     }
 
-    private static DrawnTable draw(Random random, String name, int size) {
-        int keys = random.nextInt(3);
+    private static DrawnTable draw(Random random, String name, int size, int keys) {
         List<String> names = shuffled(random);
         List<Column> columns = IntStream.range(0, keys + 2 + random.nextInt(5))
                 .mapToObj(i -> new Column(
@@ -106,7 +119,7 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
         if (keys == 0 && size > 0) {
             rows.add(rows.get(size - 1));
         }
-        return new DrawnTable(name, columns, keys, rows);
+        return new DrawnTable(random.nextBoolean() ? "" : names.get(names.size() - 1), name, columns, keys, rows);
     }
 
     private static List<String> shuffled(Random random) {
@@ -115,8 +128,8 @@ record DrawnTable(String name, List<Column> columns, int keys, List<List<String>
         return names;
     }
 
-    DrawnTable named(String other) {
-        return new DrawnTable(other, columns, keys, rows);
+    DrawnTable named(String otherSchema, String other) {
+        return new DrawnTable(otherSchema, other, columns, keys, rows);
     }
 
     List<List<String>> half(boolean isWide) {

@@ -1,13 +1,16 @@
 package dev.millrace.examples;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.millrace.connector.jdbc.MariaDbServer;
 import dev.millrace.connector.jdbc.MySqlServer;
 import dev.millrace.connector.jdbc.PostgresServer;
 import java.io.IOException;
-import java.math.BigDecimal;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,14 +24,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A database or a folder, which is written and read without Millrace: by its own driver, DuckDB or Jackson. */
+/** A database, a cluster or a folder, which is written and read without Millrace: by its own driver or API, DuckDB or Jackson. */
 record End(End.Kind kind, String place) {
 
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     private static final String DUCKDB = "jdbc:duckdb:";
+    private static final AtomicInteger PREFIXES = new AtomicInteger();
 
     enum Kind {
         POSTGRESQL,
@@ -38,10 +43,22 @@ record End(End.Kind kind, String place) {
         H2,
         PARQUET,
         CSV,
-        JSONL
+        JSONL,
+        ELASTICSEARCH;
+
+        boolean hasSchemas() {
+            return this == POSTGRESQL || this == H2;
+        }
     }
 
-    static End create(Kind kind, Path path) throws IOException {
+    /** The rows that a source gets: at once, or the narrow ones first and the others a day later. */
+    enum Day {
+        ONLY,
+        FIRST,
+        SECOND
+    }
+
+    static End create(Kind kind, Path path, ElasticsearchNode node) throws IOException {
         return new End(
                 kind,
                 switch (kind) {
@@ -50,6 +67,7 @@ record End(End.Kind kind, String place) {
                     case MYSQL -> MySqlServer.newDatabase();
                     case SQLITE -> "jdbc:sqlite:" + path + ".db";
                     case H2 -> "jdbc:h2:" + path;
+                    case ELASTICSEARCH -> node.url + "/e" + PREFIXES.incrementAndGet() + "_";
                     default -> Files.createDirectory(path).toString();
                 });
     }
@@ -58,12 +76,27 @@ record End(End.Kind kind, String place) {
         return place.startsWith("jdbc:");
     }
 
+    /** The ends share one cluster. Each has its own prefix for indexes. */
+    private String indexes(String keys) {
+        URI prefix = URI.create(place);
+        return "{url: \"http://" + prefix.getAuthority() + "\", "
+                + keys.formatted(prefix.getPath().substring(1)) + "}";
+    }
+
+    /** Returns the name that a table has in targets, if this source can't have the drawn one. */
+    String plainName(int number) {
+        return (kind == Kind.ELASTICSEARCH ? URI.create(place).getPath().substring(1) : "") + "t" + number;
+    }
+
     private String format() {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the keys of a sink. */
     String asSink() {
+        if (kind == Kind.ELASTICSEARCH) {
+            return indexes("config: {index.name.format: \"%s$${topic}\"}");
+        }
         return isDatabase() ? "{url: \"" + place + "\"}" : "{path: \"" + place + "\", type: " + format() + "}";
     }
 
@@ -71,6 +104,9 @@ record End(End.Kind kind, String place) {
     String asSources(List<DrawnTable> tables) throws IOException {
         if (isDatabase()) {
             return "  shop: " + asSink() + "\n";
+        }
+        if (kind == Kind.ELASTICSEARCH) {
+            return "  shop: " + indexes("tables: [\"%s*\"]") + "\n";
         }
         StringBuilder lines = new StringBuilder();
         for (DrawnTable table : tables) {
@@ -87,23 +123,33 @@ record End(End.Kind kind, String place) {
         return kind == Kind.MARIADB || kind == Kind.MYSQL ? "`" + name + "`" : '"' + name + '"';
     }
 
+    private String quote(DrawnTable table) {
+        return (kind.hasSchemas() && !table.schema().isEmpty() ? quote(table.schema()) + "." : "")
+                + quote(table.name());
+    }
+
     private String list(List<String> names) {
         return names.stream().map(this::quote).collect(Collectors.joining(", "));
     }
 
     /** A folder gets a file with the narrow types, and one with the wide ones. */
-    void write(DrawnTable table, Random random) throws IOException, SQLException {
+    void write(DrawnTable table, Day day, Random random) throws IOException, SQLException {
         if (isDatabase()) {
             try (Connection database = DriverManager.getConnection(place)) {
-                writeTable(database, table, random);
+                writeTable(database, table, day, random);
             }
             return;
         }
-        Path folder = Files.createDirectory(Path.of(place, table.name()));
-        for (boolean isWide : List.of(false, true)) {
+        List<Boolean> halves = day == Day.ONLY ? List.of(false, true) : List.of(day == Day.SECOND);
+        if (kind == Kind.ELASTICSEARCH) {
+            writeIndex(table, halves);
+            return;
+        }
+        Path folder = Files.createDirectories(Path.of(place, table.name()));
+        for (boolean isWide : halves) {
             Path file = folder.resolve((isWide ? "b." : "a.") + format());
             if (kind == Kind.JSONL) {
-                writeLines(file, table, isWide);
+                Files.write(file, documents(table, isWide));
                 continue;
             }
             try (Connection duck = DriverManager.getConnection(DUCKDB)) {
@@ -112,6 +158,35 @@ record End(End.Kind kind, String place) {
                 execute(duck, "COPY t TO '" + file + "'");
             }
         }
+    }
+
+    /** The mapping has the wide types, since it can't change. */
+    private void writeIndex(DrawnTable table, List<Boolean> halves) throws IOException {
+        String index = URI.create(place).resolve(table.name()).toString();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        table.columns()
+                .forEach(column -> fields.put(
+                        column.name(),
+                        Map.of(
+                                "type",
+                                switch (column.type()) {
+                                    case WHOLE -> "long";
+                                    case FRACTION, SCALE, REAL -> "double";
+                                    case FLAG -> "boolean";
+                                    default -> "keyword";
+                                })));
+        if (halves.contains(false)) {
+            assertThat(ElasticsearchNode.send(
+                            "PUT", index, JSON.writeValueAsString(Map.of("mappings", Map.of("properties", fields)))))
+                    .contains("acknowledged");
+        }
+        for (boolean isWide : halves) {
+            for (String document : documents(table, isWide)) {
+                assertThat(ElasticsearchNode.send("POST", index + "/_doc", document))
+                        .contains("created");
+            }
+        }
+        ElasticsearchNode.send("POST", index + "/_refresh", "");
     }
 
     private String columns(DrawnTable table, boolean isWide, String ofLast) {
@@ -126,16 +201,20 @@ record End(End.Kind kind, String place) {
     }
 
     /** PostgreSQL may have the table in partitions, and MySQL and MariaDB may hide its last column. */
-    private void writeTable(Connection database, DrawnTable table, Random random) throws SQLException {
+    private void writeTable(Connection database, DrawnTable table, Day day, Random random) throws SQLException {
         boolean isSpecial = random.nextBoolean();
         boolean hides = isSpecial && (kind == Kind.MARIADB || kind == Kind.MYSQL);
         boolean divides = isSpecial && kind == Kind.POSTGRESQL;
-        String name = quote(table.name());
+        String name = quote(table);
+        if (!table.schema().isEmpty()) {
+            execute(database, "CREATE SCHEMA IF NOT EXISTS " + quote(table.schema()));
+        }
+        execute(database, "DROP TABLE IF EXISTS " + name);
         String key =
                 table.keys() == 0 ? "" : ", PRIMARY KEY (" + list(table.names().subList(0, table.keys())) + ")";
         execute(
                 database,
-                "CREATE TABLE " + name + " (" + columns(table, true, hides ? " INVISIBLE" : "") + key + ")"
+                "CREATE TABLE " + name + " (" + columns(table, day != Day.FIRST, hides ? " INVISIBLE" : "") + key + ")"
                         + (divides
                                 ? " PARTITION BY HASH (" + quote(table.names().get(0)) + ")"
                                 : "")
@@ -146,12 +225,13 @@ record End(End.Kind kind, String place) {
                     "CREATE TABLE " + quote(table.name() + part) + " PARTITION OF " + name
                             + " FOR VALUES WITH (MODULUS 2, REMAINDER " + part + ")");
         }
-        insert(database, name, table, table.rows());
+        insert(database, name, table, day == Day.FIRST ? table.half(false) : table.rows());
     }
 
     /** Makes a table inherit from one with its first column. Returns that parent, which has a row of its own. */
     DrawnTable addParent(DrawnTable child, Random random) throws SQLException {
         DrawnTable parent = new DrawnTable(
+                "",
                 "parent",
                 child.columns().subList(0, 1),
                 0,
@@ -174,7 +254,9 @@ record End(End.Kind kind, String place) {
             String values = row.stream()
                     .map(text -> text == null
                             ? "NULL"
-                            : "'" + text.replace("'", "''").replace("\\", escapes ? "\\\\" : "\\") + "'")
+                            : text.matches("true|false")
+                                    ? text
+                                    : "'" + text.replace("'", "''").replace("\\", escapes ? "\\\\" : "\\") + "'")
                     .collect(Collectors.joining(", "));
             execute(database, "INSERT INTO " + name + " (" + list(table.names()) + ") VALUES (" + values + ")");
         }
@@ -186,43 +268,66 @@ record End(End.Kind kind, String place) {
         }
     }
 
-    private static void writeLines(Path file, DrawnTable table, boolean isWide) throws IOException {
+    private static List<String> documents(DrawnTable table, boolean isWide) throws IOException {
         List<String> lines = new ArrayList<>();
         for (List<String> row : table.half(isWide)) {
             Map<String, Object> members = new LinkedHashMap<>();
             for (int i = 0; i < row.size(); i++) {
                 DrawnTable.Column column = table.columns().get(i);
-                members.put(
-                        column.name(),
-                        row.get(i) != null && column.type().isNumber(isWide) ? new BigDecimal(row.get(i)) : row.get(i));
+                boolean isText = row.get(i) == null
+                        || !(column.type().isNumber(isWide) || column.type() == DrawnTable.Type.FLAG);
+                members.put(column.name(), isText ? row.get(i) : new RawValue(row.get(i)));
             }
             lines.add(JSON.writeValueAsString(members));
         }
-        Files.write(file, lines);
+        return lines;
     }
 
     /** Returns the rows that a sink has written. */
     List<List<String>> read(DrawnTable table) throws IOException, SQLException {
-        Path file = Path.of(place, table.name().replaceAll("\\W", "_") + "." + format());
+        if (isDatabase()) {
+            return select(table, quote(table));
+        }
+        String name = table.name().replaceAll("\\W", "_");
         List<List<String>> rows = new ArrayList<>();
-        if (kind == Kind.JSONL) {
-            for (String line : Files.readAllLines(file)) {
-                JsonNode members = JSON.readTree(line);
-                rows.add(table.names().stream()
-                        .map(members::required)
-                        .map(value -> value.isNull() ? null : value.asText())
-                        .toList());
-            }
+        if (kind == Kind.ELASTICSEARCH) {
+            String index = place + name.toLowerCase(Locale.ROOT);
+            ElasticsearchNode.send("POST", index + "/_refresh", "");
+            JSON.readTree(ElasticsearchNode.send("GET", index + "/_search?size=1000", ""))
+                    .requiredAt("/hits/hits")
+                    .forEach(hit -> rows.add(row(table, hit.get("_source"))));
             return rows;
         }
-        String from =
-                switch (kind) {
-                    case PARQUET -> "read_parquet('" + file + "')";
-                    case CSV ->
-                        "read_csv('" + file
-                                + "', all_varchar = true, header = true, delim = ',', quote = '\"', escape = '\"')";
-                    default -> quote(table.name());
-                };
+        assertThat(Path.of(place, name + "." + format())).exists();
+        try (var files = Files.newDirectoryStream(Path.of(place), name + "{,-*}." + format())) {
+            for (Path file : files) {
+                if (kind == Kind.JSONL) {
+                    for (String line : Files.readAllLines(file)) {
+                        rows.add(row(table, JSON.readTree(line)));
+                    }
+                } else {
+                    rows.addAll(
+                            select(
+                                    table,
+                                    kind == Kind.PARQUET
+                                            ? "read_parquet('" + file + "')"
+                                            : "read_csv('" + file
+                                                    + "', all_varchar = true, header = true, delim = ',', quote = '\"', escape = '\"')"));
+                }
+            }
+        }
+        return rows;
+    }
+
+    private static List<String> row(DrawnTable table, JsonNode members) {
+        return table.names().stream()
+                .map(members::required)
+                .map(value -> value.isNull() ? null : value.asText())
+                .toList();
+    }
+
+    private List<List<String>> select(DrawnTable table, String from) throws SQLException {
+        List<List<String>> rows = new ArrayList<>();
         try (Connection database = DriverManager.getConnection(isDatabase() ? place : DUCKDB);
                 Statement query = database.createStatement()) {
             if (!isDatabase()) {

@@ -1,20 +1,12 @@
 package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.millrace.testing.ChildProcess;
-import dev.millrace.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -41,42 +33,27 @@ class PostgresToElasticsearchIT {
             FROM products
             """;
 
-    private final HttpClient http = HttpClient.newHttpClient();
-    private final URI elasticsearch = URI.create("http://127.0.0.1:" + FreePorts.next());
-
     @Test
     void the_documents_equal_the_rows_after_inserts_updates_and_deletes(@TempDir Path folder) throws Exception {
-        try (ChildProcess node = startElasticsearch(folder);
+        try (var node = new ElasticsearchNode(folder);
                 EmbeddedPostgres postgres = startPostgres();
                 Handle shop = createShop(postgres);
                 var terminal = new Terminal(folder)) {
             Path example = terminal.resolve("examples/postgres-to-elasticsearch");
             Readme readme = Readme.of(example);
-            String variables = " --set port=" + postgres.getPort() + " --set elasticsearch=" + elasticsearch;
+            String variables = " --set port=" + postgres.getPort() + " --set elasticsearch=" + node.url;
             execute(shop, example.resolve("shop.sql"));
             terminal.run(readme.command("bin/millrace plugin install .*"));
-            await().ignoreException(ConnectException.class)
-                    .until(() -> get("/_cluster/health").contains("green"));
+            node.awaitStart();
 
             Command pipeline = terminal.start(readme.command("bin/millrace run .*") + variables);
-            pipeline.awaitResult(() -> assertThat(documents()).isNotEmpty().isEqualTo(rows(shop)));
+            pipeline.awaitResult(() -> assertThat(documents(node)).isNotEmpty().isEqualTo(rows(shop)));
             execute(shop, example.resolve("changes.sql"));
-            pipeline.awaitResult(() -> assertThat(documents()).isEqualTo(rows(shop)));
+            pipeline.awaitResult(() -> assertThat(documents(node)).isEqualTo(rows(shop)));
 
             String path = readme.command("curl .*").replace("curl localhost:9200", "");
-            assertThat(get(path)).isEqualTo(readme.outputs().get(0).strip());
+            assertThat(node.get(path)).isEqualTo(readme.outputs().get(0).strip());
         }
-    }
-
-    /** Starts a real node, with the main class from the connector's tests. */
-    private ChildProcess startElasticsearch(Path folder) throws IOException, ClassNotFoundException {
-        Path data = Files.createDirectory(folder.resolve("elasticsearch"));
-        return new ChildProcess(
-                data.resolve("node.log"),
-                ChildProcess.java(
-                        Class.forName("org.elasticsearch.node.TestNode"),
-                        data.toString(),
-                        String.valueOf(elasticsearch.getPort())));
     }
 
     private static EmbeddedPostgres startPostgres() throws IOException {
@@ -111,16 +88,12 @@ class PostgresToElasticsearchIT {
     }
 
     /** Returns each document by its id; none while the index is missing. */
-    private Map<String, JsonNode> documents() throws IOException, InterruptedException {
+    private static Map<String, JsonNode> documents(ElasticsearchNode node) throws IOException {
         Map<String, JsonNode> documents = new HashMap<>();
-        for (JsonNode hit : JSON.readTree(get("/products/_search?size=100")).at("/hits/hits")) {
+        for (JsonNode hit :
+                JSON.readTree(node.get("/products/_search?size=100")).at("/hits/hits")) {
             documents.put(hit.get("_id").asText(), hit.get("_source"));
         }
         return documents;
-    }
-
-    private String get(String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(elasticsearch.resolve(path));
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
     }
 }
