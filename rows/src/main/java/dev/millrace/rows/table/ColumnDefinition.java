@@ -36,4 +36,9 @@ public record ColumnDefinition(
     public ColumnDefinition withoutDefault() {
         return new ColumnDefinition(name, type, length, collation, required, "", attributes, sequence, userTypes);
     }
+
+    public ColumnDefinition withType(String other) {
+        return new ColumnDefinition(
+                name, other, length, collation, required, defaultValue, attributes, sequence, userTypes);
+    }
 }

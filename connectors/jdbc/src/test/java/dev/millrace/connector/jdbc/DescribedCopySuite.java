@@ -444,4 +444,12 @@ abstract class DescribedCopySuite {
 
         assertThat(copy.check()).singleElement().asString().contains("'v'", "its field is date");
     }
+
+    @Test
+    void a_key_that_is_longer_than_that_of_the_table_is_found_before_the_first_row() {
+        source("create table t (id int, lang int, primary key (id, lang));\ninsert into t values (1, 1)");
+        target("create table t (id int primary key, lang int)");
+
+        assertThat(copy.read().check()).singleElement().asString().contains("[id, lang]");
+    }
 }

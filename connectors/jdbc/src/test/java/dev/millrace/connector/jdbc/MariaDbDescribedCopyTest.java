@@ -4,7 +4,9 @@ import static dev.millrace.connector.jdbc.Copy.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -67,5 +69,42 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
         copy.run();
 
         assertThat(rows("select concat(v) from t")).containsExactly("0000-00-00 00:00:00");
+    }
+
+    @Test
+    void decimals_without_a_scale_get_no_zeros_when_they_become_text() throws ValueException {
+        Schema anyScale =
+                ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
+        copy.add("t", 1, anyScale, ConnectValues.toConnect(anyScale, "100"))
+                .add("t", 2, anyScale, ConnectValues.toConnect(anyScale, "0.5"));
+        copy.add("t", 3, Schema.STRING_SCHEMA, "n/a").write();
+
+        assertThat(rows("select v from t order by id")).containsExactly("100", "0.5", "n/a");
+    }
+
+    @Test
+    void an_unsigned_id_numbers_its_rows_in_another_engine_too() {
+        copy.close();
+        copy = new Copy(newDatabase(), TestDatabase.SQLITE.newDatabase());
+        source("create table t (id bigint unsigned auto_increment primary key, v int);\ninsert into t values (7, 1)");
+        copy.run();
+
+        target("insert into t (v) values (2)");
+
+        assertThat(rows("select id from t order by id")).containsExactly("7", "8");
+    }
+
+    @Test
+    void columns_follow_a_wider_character_set_and_the_spelling_of_labels() {
+        source(
+                "create table t (id int primary key, v varchar(9), stage enum('new')) charset utf8mb3;\ninsert into t values (1, 'é', 'new')");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source(
+                "alter table t convert to character set utf8mb4;\nalter table t modify stage enum('NEW');\ninsert into t values (2, '🙂', 'NEW')");
+
+        copy.run();
+
+        assertThat(rows("select v, stage from t order by id")).containsExactly("é NEW", "🙂 NEW");
     }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.apache.kafka.connect.data.Schema;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("long")
 class PostgresDescribedCopyTest extends DescribedCopySuite {
@@ -210,5 +212,48 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
         assertThat(rows("select collation_name from information_schema.attributes"))
                 .containsExactly("POSIX");
         assertThat(copy.warnings.lines()).singleElement().asString().contains("stage", "another definition");
+    }
+
+    @Test
+    void a_sequence_grows_with_its_column() {
+        source("create table t (id serial primary key);\ninsert into t default values");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source("alter table t alter id type bigint;\ninsert into t values (5000000000)");
+
+        copy.run();
+
+        assertThat(rows("select nextval('t_id_seq')")).containsExactly("5000000001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"public, archive, other", "archive, public, copy"})
+    void the_rows_of_a_namesake_in_another_schema_get_their_own_table(String first, String second, String sink) {
+        source("""
+                create schema archive;
+                create table public.t as select 'public' v;
+                create table archive.t as select 'archive' v""");
+        copy.source.set("table.patterns=" + first + ".*");
+        copy.run();
+        copy.source.set("table.patterns=" + second + ".*");
+        if (!sink.equals(copy.sink.put("name", sink))) {
+            copy.topics.clear();
+        }
+
+        copy.run();
+
+        assertThat(rows("select * from public.t, archive.t")).containsExactly("public archive");
+    }
+
+    @Test
+    void a_target_without_schemas_refuses_the_rows_of_a_later_namesake() {
+        copy.close();
+        copy = new Copy(newDatabase(), TestDatabase.SQLITE.newDatabase());
+        source("create schema archive;\ncreate table archive.t as select 'archive' v");
+        copy.run();
+        source("create table public.t as select 'public' v");
+
+        assertThatThrownBy(copy::run).hasMessageContaining("in another schema of the source");
+        assertThat(rows("select * from t")).containsExactly("archive");
     }
 }

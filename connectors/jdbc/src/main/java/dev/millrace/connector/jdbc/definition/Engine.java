@@ -116,6 +116,11 @@ public abstract class Engine {
         return Optional.empty();
     }
 
+    /** Returns a column's type with all else that makes it hold more values. */
+    public String wholeType(ColumnDefinition column, String tableOptions) {
+        return column.type();
+    }
+
     public boolean columnsIgnoreCase() {
         return false;
     }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -45,6 +46,7 @@ final class MySqlEngine extends Engine {
     private static final Set<String> KEYS =
             Set.of("PRIMARY", "UNIQUE", "KEY", "FULLTEXT", "SPATIAL", "VECTOR", "CONSTRAINT", "PERIOD");
     private static final Pattern OPTIONS = Pattern.compile("DEFAULT CHARSET=\\w+( COLLATE=\\w+)?");
+    private static final Pattern WIDEST_CHARSET = Pattern.compile("utf8mb4(_\\w+)?$");
     private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=(\\d{1,18}) ");
     private static final Pattern LENGTH = Pattern.compile("(?:var)?char\\((\\d+)\\)");
 
@@ -54,6 +56,9 @@ final class MySqlEngine extends Engine {
 
     /** The error by which an upsert spares another row, and that of MySQL's checks. */
     private static final Set<Integer> OF_CONSTRAINT = Set.of(1242, 3819);
+
+    /** The column for decimals without a scale. Its zeros are no part of their values. */
+    private static final String ANY_SCALE = "DECIMAL(65,30)";
 
     private static final int INDEXED_CHARACTERS_MAX = 768;
     private static final int USUAL_CHARACTERS = 255;
@@ -230,6 +235,16 @@ final class MySqlEngine extends Engine {
         }
     }
 
+    /** Only utf8mb4 holds the text of all other character sets. */
+    @Override
+    public String wholeType(ColumnDefinition column, String tableOptions) {
+        Matcher widest = WIDEST_CHARSET.matcher(column.collation().isEmpty() ? tableOptions : column.collation());
+        return column.type().matches("(var)?char.*|\\w*text") && widest.find()
+                ? column.type() + " CHARACTER SET utf8mb4"
+                        + (widest.group(1) == null ? "" : " COLLATE " + widest.group())
+                : column.type();
+    }
+
     @Override
     public boolean columnsIgnoreCase() {
         return true;
@@ -351,6 +366,14 @@ final class MySqlEngine extends Engine {
                                         "COMMENT",
                                         "CHECK"));
             }
+        }
+        if (column.type().name().equals(ANY_SCALE)
+                && dialect.types().existing(type).kind() == ColumnType.Kind.TEXT) {
+            String name = dialect.quote(column.name());
+            execute(
+                    handle,
+                    "UPDATE " + dialect.quote(table) + " SET " + name
+                            + " = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM " + name + "))");
         }
     }
 }

@@ -69,6 +69,8 @@ public record PlainDefault(@Nullable String text, boolean isDay) {
         Object value =
                 switch (type) {
                     case STRING, UUID -> text;
+                    case JSON -> engine instanceof H2Engine ? null : text; // H2 would make a JSON string of it.
+
                     case BOOLEAN ->
                         text.matches("(?i)[01tf]|true|false") ? (Object) text.matches("(?i)1|t|true") : null;
                     case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL ->

@@ -417,6 +417,12 @@ final class PostgresEngine extends Engine {
                     default -> "";
                 };
         execute(handle, "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name + " TYPE " + type + using);
+        if (type.equalsIgnoreCase("bigint")) { // A serial column's sequence has a type of its own.
+            handle.select("SELECT pg_get_serial_sequence(?, ?)", dialect.quote(table), column.name())
+                    .mapTo(String.class)
+                    .findOne()
+                    .ifPresent(sequence -> execute(handle, "ALTER SEQUENCE " + sequence + " AS bigint"));
+        }
     }
 
     private String nameOf(Sequence sequence) {

@@ -143,7 +143,7 @@ public final class Mismatches {
         if (rules.action() == Row.Action.UPSERT
                 && !key.isEmpty()
                 && !key.contains(null)
-                && lacksUniqueKey(table.name(), key)) {
+                && lacksUniqueKey(table, key)) {
             found.add("table " + table.name() + " has no primary key or unique constraint on just " + key
                     + ", the key of the rows; add one, or choose its own key");
         }
@@ -212,11 +212,13 @@ public final class Mismatches {
                         || (hasFractions && column.kind() == Kind.WHOLE_NUMBER));
     }
 
-    /** H2 upserts without one, and for MySQL any unique key counts. */
-    private boolean lacksUniqueKey(TableName table, List<String> key) {
+    /** H2 upserts without one. For MySQL any unique key counts, but a shorter one would merge rows. */
+    private boolean lacksUniqueKey(Catalog.Table existing, List<String> key) {
         if (engine.dialect() instanceof H2Dialect || engine.dialect().upsertsWithoutKey()) {
-            return false;
+            List<String> own = existing.primaryKey();
+            return !own.isEmpty() && own.size() < key.size() && key.containsAll(own);
         }
+        TableName table = existing.name();
         return database.describe(handle -> Catalog.find(handle.getConnection(), engine.dialect(), table, Catalog.STORED)
                         != null
                 && handle.inTransaction(open -> engine.read(open, table, new Omissions())).constraints().stream()

@@ -12,7 +12,6 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
-import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -94,8 +93,7 @@ public final class Tables {
     /** Returns the columns of a record's source, if that is of this engine. */
     Map<String, ColumnDefinition> ownColumns(SinkRecord record) throws RowException {
         try {
-            DefinedTable defined = described == null ? null : DescribedTables.definedIn(record);
-            return described != null && defined != null && described.isOwn(defined) ? defined.columns() : Map.of();
+            return described == null ? Map.of() : described.ownColumns(DescribedTables.definedIn(record));
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }

@@ -215,7 +215,7 @@ public final class ColumnGrowth {
         }
         if (wider.type().kind() == ColumnType.Kind.TEXT && column.type().kind() != ColumnType.Kind.TEXT) {
             LOG.warn(
-                    "Column '{}' of table {} is text from here on, because {} can't hold a new value.",
+                    "Column '{}' of table {} is text from here on, because {} can't hold a new value. Earlier rows have the database's own text for theirs.",
                     name,
                     table,
                     column.type().name());

@@ -17,6 +17,7 @@ import dev.millrace.rows.table.TableDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +53,8 @@ public final class DescribedTables {
     private final Set<String> topicsBegun;
     private final Completion completion;
     private final ColumnGrowth growth;
-    private final Map<TableName, TableName> places = new HashMap<>();
+    private final Set<TableName> present = new HashSet<>();
+    private final Set<TableName> warned = new HashSet<>();
 
     /** @param topicsBegun those that the connector has written before this task began */
     public DescribedTables(Database database, Engine engine, TableNotes notes, Rules rules, Set<String> topicsBegun) {
@@ -95,29 +97,60 @@ public final class DescribedTables {
         return defined != null && rules.keepsSql() && defined.table().engine().equals(engine.name());
     }
 
+    /** Returns the columns whose SQL counts, each with all of its type that a later definition may widen. */
+    public Map<String, ColumnDefinition> ownColumns(@Nullable DefinedTable defined) {
+        if (defined == null || !isOwn(defined)) {
+            return Map.of();
+        }
+        Map<String, ColumnDefinition> columns = new HashMap<>(defined.columns());
+        columns.replaceAll((name, column) ->
+                column.withType(engine.wholeType(column, defined.table().options())));
+        return columns;
+    }
+
     /**
      * Returns the table of a record. A copy stays where it has begun.
      *
      * @param wanted the table by the settings alone
      */
     public TableName place(TableName wanted, SinkRecord record) throws ValueException {
-        TableName known = places.get(wanted);
-        if (known != null) {
-            return known;
-        }
+        DefinedTable defined = definedIn(record);
         TableNote note = notes.of(wanted);
-        if (note != null && statements.find(note.name()) != null) {
-            places.put(wanted, note.name());
+        boolean isNamesake = note != null && defined != null && note.isOfNamesake(defined.table());
+        if (note != null && !isNamesake && (present.contains(note.name()) || statements.find(note.name()) != null)) {
+            present.add(note.name());
             return note.name();
         }
-        DefinedTable defined = definedIn(record);
-        TableName ofSource = defined == null ? null : placeOf(defined.table(), wanted);
-        if (ofSource == null) {
+        if (defined == null) {
             return wanted;
         }
-        boolean stays = statements.find(wanted) != null
-                && (topicsBegun.contains(record.originalTopic()) || statements.find(ofSource) == null);
-        return stays ? wanted : ofSource;
+        TableName ofSource = placeOf(defined.table(), wanted);
+        Catalog.Table usual = ofSource == null && !isNamesake ? null : statements.find(wanted);
+        boolean isTaken = usual != null
+                && notes.all()
+                        .anyMatch(other -> other.name().equals(usual.name()) && other.isOfNamesake(defined.table()));
+        if (ofSource == null) {
+            if (isTaken
+                    && note != null
+                    && note.origin().topic().equals(record.originalTopic())
+                    && statements.hasRows(note.name())) {
+                throw new ConnectException(
+                        "table " + wanted
+                                + " has the rows of a table with that name in another schema of the source; rename or empty it, or leave the new table out");
+            }
+            return wanted;
+        }
+        boolean isBegun = topicsBegun.contains(record.originalTopic());
+        if (usual == null || isTaken || (!isBegun && statements.find(ofSource) != null)) {
+            return ofSource;
+        }
+        if (!isBegun && note == null && warned.add(wanted)) {
+            LOG.warn(
+                    "The rows of {} go to the existing table {}; to keep their schema, create that table in it.",
+                    ofSource,
+                    usual.name());
+        }
+        return wanted;
     }
 
     private @Nullable TableName placeOf(TableDefinition source, TableName wanted) {
@@ -138,7 +171,7 @@ public final class DescribedTables {
     }
 
     public void forget() {
-        places.clear();
+        present.clear();
         growth.forget();
     }
 
@@ -146,7 +179,11 @@ public final class DescribedTables {
     public void onFound(TableName wanted, SinkRecord record, Catalog.Table table) throws ValueException {
         DefinedTable defined = definedIn(record);
         TableNote note = notes.of(wanted);
-        if (note == null || !note.name().equals(table.name())) {
+        if (note == null
+                || !note.name().equals(table.name())
+                || (defined != null
+                        && note.origin().topic().equals(record.originalTopic())
+                        && note.isOfNamesake(defined.table()))) {
             // A copy with other arguments has another name. It takes over the work that the first has left.
             TableNote other = growth.maker(table.name());
             TableNote.Pending none = new TableNote.Pending("", List.of(), sequences(defined), List.of());
@@ -180,7 +217,7 @@ public final class DescribedTables {
     public void create(TableName wanted, SinkRecord record, NewTable table, Runnable plain) throws ValueException {
         DefinedTable defined = definedIn(record);
         TableNote old = notes.of(wanted);
-        if (old != null && old.filled()) {
+        if (old != null && old.filled() && statements.find(old.name()) == null) {
             LOG.warn(
                     "Table {} was dropped, and gets only the records that come next; for the earlier ones, start again from nothing (--fresh).",
                     table.name());
@@ -204,10 +241,11 @@ public final class DescribedTables {
         }
         Catalog.Table created = statements.find(table.name());
         if (created != null) {
+            Map<String, ColumnDefinition> own = ownColumns(defined);
             TableNote.Made made = new TableNote.Made(
                     statements.database().call(handle -> engine.tableId(handle, created.name())),
                     created.columns().values().stream()
-                            .map(column -> madeColumn(column, defined))
+                            .map(column -> madeColumn(column, own))
                             .toList(),
                     creation == null ? List.of() : creation.createdTypes());
             notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get(), null));
@@ -245,7 +283,7 @@ public final class DescribedTables {
         Catalog.Table changed = statements.find(table);
         TableColumn added = changed == null ? null : changed.columns().get(column.name());
         if (note != null && added != null) {
-            growth.onMade(note, madeColumn(added, defined), types);
+            growth.onMade(note, madeColumn(added, ownColumns(defined)), types);
         }
     }
 
@@ -262,9 +300,8 @@ public final class DescribedTables {
                                 == null);
     }
 
-    private TableNote.MadeColumn madeColumn(TableColumn column, @Nullable DefinedTable defined) {
-        ColumnDefinition definition =
-                defined != null && isOwn(defined) ? defined.columns().get(column.name()) : null;
+    private static TableNote.MadeColumn madeColumn(TableColumn column, Map<String, ColumnDefinition> own) {
+        ColumnDefinition definition = own.get(column.name());
         return new TableNote.MadeColumn(
                 column.name(), column.type().name(), definition == null ? "" : definition.type());
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.data.Schema;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
@@ -113,8 +114,14 @@ final class TableCreation {
         List<String> after = new ArrayList<>();
         List<String> items = new ArrayList<>();
         String keySuffix = "";
-        for (Column column : table.columns()) {
-            ColumnDefinition definition = definitionOf(column);
+        for (Column field : table.columns()) {
+            ColumnDefinition definition = definitionOf(field);
+            Column column = definition != null && isUnsignedId(definition)
+                    ? new Column(
+                            field.name(),
+                            field.nullable() ? Schema.OPTIONAL_INT64_SCHEMA : Schema.INT64_SCHEMA,
+                            field.key())
+                    : field;
             String sql = column(column, definition, attempt);
             Sequence sequence = definition == null ? null : definition.sequence();
             String clause = sequence == null || !isWhole(column)
@@ -138,6 +145,17 @@ final class TableCreation {
                 + engine.dialect().tableOptions() + options(attempt));
         before.addAll(after);
         return before;
+    }
+
+    /** MySQL's usual id is a decimal by its range, and other engines number only their own integers. */
+    private boolean isUnsignedId(ColumnDefinition column) {
+
+        return !own
+                && column.type().matches("bigint(\\(\\d+\\))? unsigned")
+                && (column.sequence() != null
+                        || defined.table().constraints().stream()
+                                .anyMatch(each ->
+                                        each.parent() != null && each.columns().contains(column.name())));
     }
 
     private boolean isWhole(Column column) {

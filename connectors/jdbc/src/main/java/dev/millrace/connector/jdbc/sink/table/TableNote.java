@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.TableDefinition;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,5 +99,10 @@ public record TableNote(
         return parent != null
                 && origin.schema().equals(parent.schema())
                 && origin.table().equals(parent.table());
+    }
+
+    /** Returns whether the rows have come from a table of this name in another schema. */
+    boolean isOfNamesake(TableDefinition source) {
+        return origin.table().equals(source.name()) && !origin.schema().equals(source.schema());
     }
 }

@@ -173,8 +173,12 @@ final class WiderTypes {
         return !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY).contains(type.kind());
     }
 
+    /** A database that tells two spellings apart refuses the change. */
     private static List<String> labels(ColumnType type) {
-        return List.of(type.name().replaceAll("^\\w+\\('|'\\)$", "").split("', ?'", -1));
+        return List.of(type.name()
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("^\\w+\\('|'\\)$", "")
+                .split("', ?'", -1));
     }
 
     /** Returns the most digits before the decimal point. */
