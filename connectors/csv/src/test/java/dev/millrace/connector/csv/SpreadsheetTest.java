@@ -126,4 +126,17 @@ class SpreadsheetTest {
         assertThat(read("a.csv", text + "3, Cy\n")).containsExactly(List.of(3L, "Cy"));
         assertThat(read("b.csv", "id,name\n4, Di\n")).containsExactly(List.of(4L, " Di"));
     }
+
+    @Test
+    void a_file_with_commas_does_not_take_the_thousands_of_one_with_semicolons() throws IOException {
+        amounts("a.csv", "1.007,25");
+        assertThat(read("b.csv", "id,amount\n2,1.250\n")).containsExactly(List.of(2L, "1.250"));
+        assertThat(warnings.lines()).singleElement().asString().contains("'amount' stays text");
+    }
+
+    @Test
+    void numbers_that_may_be_lists_get_a_warning() throws IOException {
+        read("a.csv", "tags,ids\n\"1,2\",\"101,102,103\"\n\"3,10\",7\n");
+        assertThat(warnings.lines()).hasSize(2).allMatch(line -> line.contains("if its values are lists"));
+    }
 }

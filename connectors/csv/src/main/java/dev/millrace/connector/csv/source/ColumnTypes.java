@@ -33,24 +33,27 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
         Map<String, FoundType> types = new HashMap<>(topic.of(names));
         List<String> open =
                 names.stream().filter(name -> !types.containsKey(name)).toList();
-        if (open.isEmpty()) {
+        boolean isCommaSeparated = header.start().separator() == ',';
+        if (open.isEmpty() && !(isCommaSeparated && types.values().stream().anyMatch(FoundType::hasDecimalComma))) {
             return new ColumnTypes(types, Map.of());
         }
-        Map<String, FoundType> surveyed = topic.survey(open);
+        Map<String, FoundType> surveyed = open.isEmpty() ? Map.of() : topic.survey(open);
         List<List<String>> sample = sample(bytes, header, config);
         boolean hasDecimalCommas = sample.stream().anyMatch(NumberFormats::hasDecimalCommas);
         Map<String, List<String>> numberSettings = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            if (types.containsKey(name)) {
+            FoundType known = types.getOrDefault(name, surveyed.getOrDefault(name, FoundType.TEXT));
+            // The decimal comma may be that of another program's file, with semicolons.
+            boolean doubtsPoints = known.hasDecimalComma()
+                    ? isCommaSeparated && !hasDecimalCommas
+                    : hasDecimalCommas && known.format() == null && !types.containsKey(name);
+            List<String> values = sample.get(i);
+            List<String> settings =
+                    doubtsPoints && !config.setsNumberFormat(name) ? NumberFormats.pointSettings(values) : List.of();
+            if (settings.isEmpty() && types.containsKey(name)) {
                 continue;
             }
-            List<String> values = sample.get(i);
-            List<String> settings = hasDecimalCommas
-                            && !config.setsNumberFormat(name)
-                            && surveyed.getOrDefault(name, FoundType.TEXT).format() == null
-                    ? NumberFormats.pointSettings(values)
-                    : List.of();
             if (settings.isEmpty()) {
                 FoundType type = surveyed.get(name);
                 type = type == null ? typeOf(values, config.typeSearch(name)) : type;

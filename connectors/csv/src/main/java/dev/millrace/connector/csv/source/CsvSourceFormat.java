@@ -158,6 +158,11 @@ public final class CsvSourceFormat implements SourceFormat {
     private void logFindings(Location path, FileTable table) {
 
         table.numberSettings().forEach(warnings::onNumbersAsText);
+        table.start().types().forEach((column, type) -> {
+            if (table.start().separator() == ',' && type.resemblesList() && config.leavesNumbersOpen(column)) {
+                warnings.onNumbersLikeLists(column);
+            }
+        });
         boolean isPlain = table.start()
                 .withTypes(Map.of())
                 .equals(config.tableSearch(table.header().dialect().charset()).goOn(TableStart.PLAIN));

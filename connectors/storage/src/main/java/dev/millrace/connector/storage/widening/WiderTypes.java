@@ -72,8 +72,17 @@ public final class WiderTypes {
         return withOptional(type(first, second), isOptional);
     }
 
-    /** Returns whether the values of two types have only their text in common. */
+    /** Returns whether the values of two types, or of a part of them, have only their text in common. */
     public static boolean losesKind(Schema first, Schema second) {
+        if (first.type() == second.type() && !first.type().isPrimitive()) {
+            return first.type() == Schema.Type.STRUCT
+                    ? first.fields().stream()
+                            .anyMatch(field -> second.field(field.name()) != null
+                                    && losesKind(
+                                            field.schema(),
+                                            second.field(field.name()).schema()))
+                    : losesKind(first.valueSchema(), second.valueSchema());
+        }
         return !Mark.NO_VALUES.isOn(first)
                 && !Mark.NO_VALUES.isOn(second)
                 && ConnectTypes.valueType(first) != ConnectTypes.valueType(second)

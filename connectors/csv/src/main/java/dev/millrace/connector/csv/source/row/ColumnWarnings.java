@@ -14,6 +14,7 @@ public final class ColumnWarnings {
     private final Consumer<String> out;
     private final Set<String> inexact = new HashSet<>();
     private final Set<String> mixedEmpty = new HashSet<>();
+    private final Set<String> likeLists = new HashSet<>();
 
     public ColumnWarnings(Consumer<String> out) {
         this.out = out;
@@ -37,6 +38,14 @@ public final class ColumnWarnings {
     /** Warns of numbers in another format. The types of a column are detected only once. */
     public void onNumbersAsText(String column, List<String> settings) {
         warn(column, "stays text; if its values are numbers, set " + String.join(" or ", settings));
+    }
+
+    public void onNumbersLikeLists(String column) {
+        if (likeLists.add(column)) {
+            warn(
+                    column,
+                    "is read as numbers with commas; if its values are lists, set field." + column + ".type=string");
+        }
     }
 
     /** Warns of the one value that keeps a column from having a type. */

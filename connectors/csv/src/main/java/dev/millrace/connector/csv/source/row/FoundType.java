@@ -102,6 +102,17 @@ public record FoundType(String name, @Nullable String format) {
         return equals(TEXT) || other.widerFor(this).contains(this);
     }
 
+    public boolean hasDecimalComma() {
+        return isNumber() && format != null && format.startsWith(",");
+    }
+
+    /** Returns whether each number of this type could be a list instead, as 1,2 or 101,102,103. */
+    public boolean resemblesList() {
+        return isNumber()
+                && format != null
+                && (format.equals(",") || (name.equals(WHOLE.name) && format.endsWith(",")));
+    }
+
     boolean isNumber() {
         return name.equals(WHOLE.name) || name.equals(FRACTION.name) || name.startsWith(DECIMAL.name);
     }

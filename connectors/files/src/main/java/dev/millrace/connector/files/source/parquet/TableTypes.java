@@ -71,7 +71,10 @@ final class TableTypes {
         for (Field field : columns.fields()) {
             Field known = widest.field(field.name());
             if (known != null && WiderTypes.losesKind(known.schema(), field.schema())) {
-                warnOnce("Column '" + field.name() + "' is text, since its type differs from file to file", file);
+                warnOnce(
+                        "Column '" + field.name()
+                                + "' is text, or has text within, since its type differs from file to file",
+                        file);
             }
         }
         widen(columns);
