@@ -452,4 +452,14 @@ abstract class DescribedCopySuite {
 
         assertThat(copy.read().check()).singleElement().asString().contains("[id, lang]");
     }
+
+    @Test
+    void the_columns_of_an_emptied_table_still_grow() {
+        copy.add("t", 1, Schema.INT32_SCHEMA, 7).write();
+        target("delete from t");
+
+        copy.add("t", 2, Schema.STRING_SCHEMA, "01067").write();
+
+        assertThat(rows("select v from t order by id")).containsExactly("7", "01067");
+    }
 }

@@ -256,4 +256,17 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
         assertThatThrownBy(copy::run).hasMessageContaining("in another schema of the source");
         assertThat(rows("select * from t")).containsExactly("archive");
     }
+
+    @Test
+    void a_column_that_does_not_follow_its_source_gets_a_warning() {
+        source("create table t (id int primary key, v int);\ninsert into t values (1, 7)");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        source("alter table t alter v type boolean using v > 0;\ninsert into t values (2, true)");
+
+        copy.run();
+
+        assertThat(copy.warnings.lines())
+                .anyMatch(line -> line.contains("stays integer, though its source has boolean"));
+    }
 }

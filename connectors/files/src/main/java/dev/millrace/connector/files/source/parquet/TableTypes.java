@@ -7,7 +7,9 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.widening.WiderTypes;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.type.LogicalType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,12 @@ final class TableTypes {
     void add(Location file, Schema columns) {
         for (Field field : columns.fields()) {
             Field known = widest.field(field.name());
+            if (ConnectTypes.logicalType(field.schema()) == LogicalType.NANO_DURATION) {
+                warnOnce(
+                        "Column '" + field.name()
+                                + "' has durations finer than microseconds, so a database gets counts of nanoseconds, unlike any rows of an earlier run",
+                        file);
+            }
             if (known != null && WiderTypes.losesKind(known.schema(), field.schema())) {
                 warnOnce(
                         "Column '" + field.name()

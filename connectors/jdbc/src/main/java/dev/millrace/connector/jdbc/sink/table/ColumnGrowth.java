@@ -60,6 +60,8 @@ public final class ColumnGrowth {
     /** The tables and columns that could not grow. */
     private final Set<List<Object>> fixed = new HashSet<>();
 
+    private final Set<List<Object>> warned = new HashSet<>();
+
     ColumnGrowth(Statements statements, TableNotes notes) {
         this.statements = statements;
         this.engine = statements.engine();
@@ -119,10 +121,20 @@ public final class ColumnGrowth {
                     && column.type().kind() != ColumnType.Kind.TEXT
                     && types.holdsAsText(column.type());
         }
-        return !made.sourceType().isEmpty()
-                && !ofSource.type().equals(made.sourceType())
-                && engine.fragments().isType(ofSource.type())
+        if (made.sourceType().isEmpty() || ofSource.type().equals(made.sourceType())) {
+            return false;
+        }
+        boolean isWider = engine.fragments().isType(ofSource.type())
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
+        if (!isWider && warned.add(List.of(table, column.name()))) {
+            LOG.warn(
+                    "Column '{}' of table {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
+                    Printable.line(column.name()),
+                    table,
+                    column.type().name(),
+                    Printable.line(ofSource.type()));
+        }
+        return isWider;
     }
 
     /** Notes a column that the sink has added or widened. */

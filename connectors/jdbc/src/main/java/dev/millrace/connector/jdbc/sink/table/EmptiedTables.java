@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,13 +50,22 @@ public final class EmptiedTables {
             if (isContinued.test(topic)) {
                 report(note, table, all.size() == 1 ? rewrite : null);
             }
-            // Without an id, the user may have made the table again.
-            boolean isKnown = note.made() != null && !note.made().id().isEmpty();
+            boolean isKnown = note.made() != null && (!note.made().id().isEmpty() || hasOnly(note.made(), table));
             notes.put(
                     isKnown
                             ? note.with(false, note.pending())
                             : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null));
         }));
+    }
+
+    /** Without an id, only its columns tell an emptied table from another that the user has made in its place. */
+    private static boolean hasOnly(TableNote.Made made, Catalog.@Nullable Table table) {
+        return table != null
+                && table.columns().size() == made.columns().size()
+                && made.columns().stream().allMatch(own -> {
+                    TableColumn column = table.columns().get(own.name());
+                    return column != null && column.type().name().equals(own.type());
+                });
     }
 
     /** @param rewrite null if the topic has other tables too */
