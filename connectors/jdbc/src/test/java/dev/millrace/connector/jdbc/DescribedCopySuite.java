@@ -462,4 +462,22 @@ abstract class DescribedCopySuite {
 
         assertThat(rows("select v from t order by id")).containsExactly("7", "01067");
     }
+
+    @Test
+    void columns_grow_though_they_have_a_default_or_an_index() {
+        copy.close();
+        copy = new Copy(TestDatabase.H2.newDatabase() + ";DATABASE_TO_LOWER=TRUE", newDatabase());
+        execute(
+                copy.from,
+                "create table t (id int primary key, level boolean default false, zip int);\ncreate index t_zip on t (zip);\ninsert into t values (1, true, 10115)");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        execute(
+                copy.from,
+                "alter table t alter level type int;\nalter table t alter zip type varchar;\ninsert into t values (2, 400, '01067')");
+
+        copy.run();
+
+        assertThat(rows("select level + 0, zip from t order by id")).containsExactly("1 10115", "400 01067");
+    }
 }

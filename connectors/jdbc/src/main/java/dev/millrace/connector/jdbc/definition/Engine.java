@@ -158,6 +158,11 @@ public abstract class Engine {
         return null;
     }
 
+    /** Returns the longest text that an index takes whole; null if it takes any. */
+    public @Nullable String longestIndexedText() {
+        return null;
+    }
+
     /** Returns a column as a part of an index that need not be unique. */
     public String indexPart(TableColumn column) {
         return dialect.quote(column.name());

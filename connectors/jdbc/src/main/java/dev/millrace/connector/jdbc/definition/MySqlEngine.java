@@ -281,6 +281,11 @@ final class MySqlEngine extends Engine {
     }
 
     @Override
+    public @Nullable String longestIndexedText() {
+        return indexedText(INDEXED_CHARACTERS_MAX);
+    }
+
+    @Override
     public String indexPart(TableColumn column) {
         return super.indexPart(column)
                 + (column.type().name().matches("\\w*(TEXT|BLOB)") ? "(" + PREFIX_CHARACTERS + ")" : "");

@@ -416,7 +416,19 @@ final class PostgresEngine extends Engine {
                     case FLOAT32, FLOAT64 -> " USING " + name + "::text::" + type;
                     default -> "";
                 };
-        execute(handle, "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name + " TYPE " + type + using);
+        String alter = "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name;
+        // USING does not convert the default.
+        Optional<String> flag = column.type().kind() != ColumnType.Kind.BOOLEAN || toText
+                ? Optional.empty()
+                : handle.select(
+                                "SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum WHERE adrelid = ?::regclass AND attname = ?",
+                                dialect.quote(table),
+                                column.name())
+                        .mapTo(String.class)
+                        .findFirst();
+        flag.ifPresent(old -> execute(handle, alter + " DROP DEFAULT"));
+        execute(handle, alter + " TYPE " + type + using);
+        flag.ifPresent(old -> execute(handle, alter + " SET DEFAULT (" + old + ")::integer"));
         if (type.equalsIgnoreCase("bigint")) { // A serial column's sequence has a type of its own.
             handle.select("SELECT pg_get_serial_sequence(?, ?)", dialect.quote(table), column.name())
                     .mapTo(String.class)

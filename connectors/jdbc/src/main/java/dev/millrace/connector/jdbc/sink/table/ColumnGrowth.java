@@ -212,6 +212,10 @@ public final class ColumnGrowth {
         if (refusal != null && new Suspension(statements, notes).suspendOnColumn(table, column.name())) {
             refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
         }
+        String indexed = refusal == null ? null : engine.longestIndexedText();
+        if (indexed != null && types.isTextBetween(column.type(), indexed, type)) {
+            refusal = statements.attempt(handle -> engine.widen(handle, table, column, indexed));
+        }
         if (refusal != null) {
             LOG.warn(
                     "Column '{}' of table {} can't grow to hold a new value; widen it by hand: {}",

@@ -169,6 +169,12 @@ final class WiderTypes {
         };
     }
 
+    /** Returns whether a limited text is a step from a column to the text that it should have. */
+    boolean isTextBetween(ColumnType column, String limited, String wanted) {
+        ColumnType step = types.existing(limited);
+        return types.existing(wanted).kind() == Kind.TEXT && holds(step, column) && !holds(column, step);
+    }
+
     boolean holdsAsText(ColumnType type) {
         return !Set.of(Kind.BYTES, Kind.PADDED_BYTES, Kind.BITS, Kind.ARRAY).contains(type.kind());
     }
