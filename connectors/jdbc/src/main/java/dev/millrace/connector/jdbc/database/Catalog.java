@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
+import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
@@ -111,6 +113,27 @@ public final class Catalog {
             }
         }
         return columns;
+    }
+
+    /** Returns the columns of a table's primary key, in that key's order. */
+    public static List<String> primaryKey(Handle handle, Dialect dialect, TableName table) throws SQLException {
+        if (dialect instanceof SqliteDialect) {
+            // Its driver parses the table's statement, and takes "k collate nocase" for a name.
+            return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table.table())
+                    .mapTo(String.class)
+                    .list();
+        }
+        DatabaseMetaData metadata = handle.getConnection().getMetaData();
+        String schema = table.parts().size() > 1 ? table.parts().get(0) : null;
+        Map<Integer, String> columns = new TreeMap<>();
+        try (ResultSet rows = dialect.schemasAreCatalogs()
+                ? metadata.getPrimaryKeys(schema, null, table.table())
+                : metadata.getPrimaryKeys(null, schema, table.table())) {
+            while (rows.next()) {
+                columns.put(rows.getInt("KEY_SEQ"), rows.getString("COLUMN_NAME"));
+            }
+        }
+        return List.copyOf(columns.values());
     }
 
     /** Returns the foreign keys of all tables. */

@@ -8,7 +8,6 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -26,9 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -123,7 +120,7 @@ public record Relations(Session session, Dialect dialect) {
             }
             declared.putAll(found.columns());
             parents.addAll(parents(handle.getConnection().getMetaData(), table));
-            return primaryKey(handle, table);
+            return Catalog.primaryKey(handle, dialect, table);
         });
         String sql = (ownRowsOnly ? "ONLY " : "") + dialect.quote(table);
         String from = Relation.from(table, sql);
@@ -289,27 +286,6 @@ public record Relations(Session session, Dialect dialect) {
 
     private List<ResultColumn> columns(ResultSet rows) throws SQLException {
         return ResultColumn.of(rows.getMetaData(), rows.getMetaData().getColumnCount(), Set.of(), session.dialect());
-    }
-
-    private List<String> primaryKey(Handle handle, TableName table) throws SQLException {
-        if (dialect
-                instanceof
-                SqliteDialect) { // Its driver parses the table's statement, and takes "k collate nocase" for a name.
-            return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table.table())
-                    .mapTo(String.class)
-                    .list();
-        }
-        DatabaseMetaData metadata = handle.getConnection().getMetaData();
-        String schema = schemaOf(table);
-        Map<Integer, String> columns = new TreeMap<>();
-        try (ResultSet rows = dialect.schemasAreCatalogs()
-                ? metadata.getPrimaryKeys(schema, null, table.table())
-                : metadata.getPrimaryKeys(null, schema, table.table())) {
-            while (rows.next()) {
-                columns.put(rows.getInt("KEY_SEQ"), rows.getString("COLUMN_NAME"));
-            }
-        }
-        return List.copyOf(columns.values());
     }
 
     private List<TableName> parents(DatabaseMetaData metadata, TableName table) throws SQLException {
