@@ -1,5 +1,7 @@
 package dev.millrace.rows.connect;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -11,6 +13,21 @@ import org.jspecify.annotations.Nullable;
 public final class Fields {
 
     private Fields() {}
+
+    /** Returns whether a key or value has fields. */
+    public static boolean areIn(@Nullable Object part) {
+        return ValueText.isNested(part) && !(part instanceof Collection);
+    }
+
+    /** Returns the names of the fields, in order; none for a value without fields. */
+    public static List<String> names(@Nullable Object part) {
+        if (part instanceof Struct struct && areIn(part)) {
+            return struct.schema().fields().stream().map(Field::name).toList();
+        }
+        return part instanceof Map<?, ?> map
+                ? map.keySet().stream().map(String::valueOf).toList()
+                : List.of();
+    }
 
     /** Returns a field's value. Unlike with {@code Struct.get}, a default replaces null only where null is not allowed. */
     public static @Nullable Object value(Struct struct, Field field) {

@@ -1,7 +1,6 @@
 package dev.millrace.connector.transforms;
 
-import dev.millrace.rows.connect.ValueText;
-import java.util.Collection;
+import dev.millrace.rows.connect.Fields;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -50,7 +49,7 @@ public final class DropKey<R extends ConnectRecord<R>> implements Transformation
         if (record.key() == null || !topics.contains(record.topic())) {
             return record;
         }
-        if (value == null || (ValueText.isNested(value) && !(value instanceof Collection))) {
+        if (value == null || Fields.areIn(value)) {
             return withoutKey(record, record.valueSchema(), value);
         }
         if (record.keySchema() == null || record.valueSchema() == null) {
