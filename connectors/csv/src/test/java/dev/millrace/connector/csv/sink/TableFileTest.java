@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -71,10 +72,37 @@ class TableFileTest {
     }
 
     @Test
-    void refuses_a_row_that_would_lose_its_key() {
+    void reads_all_rows_again_when_a_field_has_equalled_the_key_by_chance() {
         List<SinkRecord> records = updates("Monaco", Map.of("city", "Monaco"), "France", Map.of("city", "Paris"));
 
-        assertThatThrownBy(() -> run(records)).hasMessageContaining("offset 1: the key is not in the field 'city'");
+        CsvSinkTask task = start();
+        worker.rewinds.clear();
+        task.put(records.subList(0, 1));
+        task.put(records.subList(1, 2));
+        assertThat(worker.rewinds).containsEntry(ORDERS, 0L);
+        task.put(records);
+        SinkWorker.close(task);
+
+        assertFile("key,city\nFrance,Paris\nMonaco,Monaco\n");
+    }
+
+    @Test
+    void the_file_of_an_earlier_release_keeps_the_column_of_its_key() throws IOException {
+        List<SinkRecord> records = updates(2024, Map.of("year", 2024));
+        run(records);
+        run(records);
+        assertFile("year\n2024\n");
+
+        try (Stream<Path> files = Files.walk(folder)) {
+            Path manifest = files.filter(file -> file.endsWith("orders-0.properties"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(manifest, Files.readString(manifest).replaceFirst("last.timestamp.*", ""));
+        }
+        run(records);
+        run(records);
+
+        assertFile("key,year\n2024,2024\n");
     }
 
     @Test

@@ -107,6 +107,11 @@ public abstract class FileSinkTask extends SinkTask {
     public void put(Collection<SinkRecord> records) {
         MemoryLimit memory = parts().memory();
         try {
+            if (partitions.values().stream().anyMatch(TableFile.class::isInstance)) {
+                for (SinkRecord record : records) {
+                    files(record).preview(record);
+                }
+            }
             for (SinkRecord record : records) {
                 memory.enforce(partitions.values());
                 memory.onTaken(files(record).add(record));
@@ -125,6 +130,11 @@ public abstract class FileSinkTask extends SinkTask {
             context.timeout(OUTAGE_PAUSE_MS);
             throw report(e);
         }
+        partitions.forEach((partition, files) -> {
+            if (files.takeRewind()) {
+                context.offset(partition, 0);
+            }
+        });
     }
 
     /** Open files gather their rows without the store, so its outage would show only when they are finished. */

@@ -15,6 +15,14 @@ sealed interface PartitionOutput permits PartitionFiles, TableFile {
      */
     long open(@Nullable String id) throws IOException;
 
+    /** Looks at a record before any of its batch is added. */
+    default void preview(SinkRecord record) throws IOException {}
+
+    /** Returns, after a batch, whether the partition must be read again from its beginning. */
+    default boolean takeRewind() {
+        return false;
+    }
+
     /** Takes a record: writes it, sets it aside, or skips it when it is known. Returns the memory that this has taken. */
     long add(SinkRecord record) throws IOException;
 

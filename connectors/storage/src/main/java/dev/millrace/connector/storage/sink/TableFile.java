@@ -4,9 +4,12 @@ import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.RepeatedKey;
 import dev.millrace.rows.connect.TableDescription;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -30,14 +33,27 @@ final class TableFile implements PartitionOutput {
     private final TopicPartition partition;
     private final String owner;
     private final RefusedRecords refused;
-    private final RowEncoder encoder;
+    private final SinkFormat format;
     private final LongSupplier clockMs;
     private final ManifestFile manifests;
-    private final LastRows rows;
+    private RowEncoder encoder;
+    private LastRows rows;
+    private @Nullable RepeatedKey repeated;
 
-    /** The first row decides both. */
+    /** The parts of the key that have columns of their own. */
+    private List<KeyPart> keyParts = List.of();
+
     private @Nullable RecordColumns columns;
 
+    /** Whether {@link #repeated} has seen rows that {@link #keyParts} does not account for. */
+    private boolean hasPreviewed;
+
+    private boolean needsRewind;
+
+    /** The offset that this task had reached before it began again. */
+    private long reached;
+
+    /** The first row decides it. */
     private @Nullable String target;
 
     private Manifest manifest = Manifest.EMPTY;
@@ -49,6 +65,8 @@ final class TableFile implements PartitionOutput {
 
     /** The offset after the last record that was taken. */
     private long next;
+
+    private long lastTimestamp;
     /** The offset of the first record that the file lacks, and the time of its arrival. */
     private long firstOpen = NONE;
 
@@ -63,7 +81,8 @@ final class TableFile implements PartitionOutput {
         this.partition = partition;
         this.owner = task.owner();
         this.refused = task.refused();
-        this.encoder = task.format().newEncoder(true);
+        this.format = task.format();
+        this.encoder = format.newEncoder(true);
         this.clockMs = task.clockMs();
         this.manifests = new ManifestFile(config, partition);
         this.rows = new LastRows(config.output().scratchFolder());
@@ -84,17 +103,65 @@ final class TableFile implements PartitionOutput {
     }
 
     @Override
-    public long add(SinkRecord record) throws IOException {
+    public void preview(SinkRecord record) throws IOException {
         claim();
+        if (repeated != null) {
+            repeated.observe(record);
+        } else if (record.key() != null && record.value() != null) {
+            repeated = new RepeatedKey(record, !isOfEarlierRelease());
+        }
+        hasPreviewed = true;
+    }
+
+    /** Such a file keeps the columns of its key. Its manifest has no timestamp, and gets none. */
+    private boolean isOfEarlierRelease() {
+        return !manifest.moves().isEmpty() && manifest.timestamp() == null;
+    }
+
+    /** The rows are kept as text, so other columns for the key need all records again. */
+    private void chooseColumns(RepeatedKey key) throws IOException {
+        List<KeyPart> lacking = key.matches().stream()
+                .filter(match -> match.field() == null)
+                .map(RepeatedKey.Match::part)
+                .toList();
+        if (columns != null && lacking.equals(keyParts)) {
+            return;
+        }
+        if (columns != null) {
+            rows.close();
+            rows = new LastRows(config.output().scratchFolder());
+            encoder = format.newEncoder(true);
+            reached = Math.max(reached, next);
+            next = 0;
+            firstOpen = NONE;
+            needsRewind = true;
+        }
+        keyParts = lacking;
+        columns = config.recordColumns().withKey(lacking);
+    }
+
+    @Override
+    public boolean takeRewind() {
+        boolean needed = needsRewind;
+        needsRewind = false;
+        return needed;
+    }
+
+    @Override
+    public long add(SinkRecord record) throws IOException {
+        if (hasPreviewed && repeated != null) {
+            chooseColumns(repeated);
+            hasPreviewed = false;
+        }
         long offset = record.originalKafkaOffset();
-        if (offset < next) {
+        if (offset < next || needsRewind) {
             return 0;
         }
         long takenBytes = 0;
         try {
             takenBytes = TableDescription.isAllOf(record) ? 0 : rows.put(entry(record));
         } catch (RecordException e) {
-            if (offset >= manifest.next()) { // An earlier task has set the others aside.
+            if (offset >= Math.max(reached, manifest.next())) { // The others are set aside already.
                 refused.refuse(record, e.reason());
             }
         }
@@ -103,6 +170,7 @@ final class TableFile implements PartitionOutput {
             openedMs = clockMs.getAsLong();
         }
         next = offset + 1;
+        lastTimestamp = Objects.requireNonNullElse(record.timestamp(), NONE);
         return takenBytes;
     }
 
@@ -114,11 +182,10 @@ final class TableFile implements PartitionOutput {
         if (record.value() == null) {
             return new LastRows.Entry(key, NO_TEXT, 0);
         }
-        if (columns == null) {
-            columns = config.recordColumns().withKeyOf(record);
-        }
         return new LastRows.Entry(
-                key, encoder.encode(record, columns), encoder.layout().width());
+                key,
+                encoder.encode(record, Objects.requireNonNull(columns)),
+                encoder.layout().width());
     }
 
     /** Returns whether the file has later records than this task has read. */
@@ -151,7 +218,8 @@ final class TableFile implements PartitionOutput {
             publish(finishing);
         }
         if (firstOpen != NONE && target != null) {
-            publish(new Manifest(owner, topicId, next, null, List.of(write(target)), List.of(target)));
+            Long timestamp = isOfEarlierRelease() ? null : lastTimestamp;
+            publish(new Manifest(owner, topicId, next, timestamp, List.of(write(target)), List.of(target)));
         }
         firstOpen = NONE;
     }
@@ -193,7 +261,7 @@ final class TableFile implements PartitionOutput {
 
     @Override
     public void close() {
-        try (rows) {
+        try (LastRows ignored = rows) {
             if (!isCatchingUp()) {
                 finishOpen();
             }

@@ -4,11 +4,10 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
-import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.type.ValueType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,43 +59,26 @@ public final class RecordColumns {
     }
 
     /**
-     * Returns the columns for the rows of a table: those parts of the key come first that the first row's value does not repeat. Columns
+     * Returns the columns for the rows of a table: those parts of the key come first that the values do not repeat. Columns
      * that the settings name stay as they are.
      */
-    public RecordColumns withKeyOf(SinkRecord first) {
+    public RecordColumns withKey(List<KeyPart> lacking) {
         if (!partNames.equals(List.of("value")) || !valueFields.isEmpty()) {
             return this;
         }
-        Map<String, @Nullable Object> value = fieldsOf(first.value());
+
         var columns = new RecordColumns(partNames, valueFields, flattens, leftOut);
-        if (hasFields(first.key())) {
-            List<String> lacking = fieldsOf(first.key()).keySet().stream()
-                    .filter(name -> !value.containsKey(name))
-                    .toList();
-            columns.parts.add(0, (record, row) -> readNamed(lacking, record.key(), row));
-        } else {
-            String field = KeyColumn.repeatedIn(value, first.key());
-            columns.parts.add(0, field == null ? this::readKey : (record, row) -> requireKeyIn(field, record));
-        }
+        columns.parts.add(0, (record, row) -> {
+            for (KeyPart part : lacking) {
+                if (part.path().isEmpty()) {
+                    readKey(record, row);
+                } else if (!leftOut.contains(part.name())) {
+                    SchemaAndValue data = part.read(record);
+                    row.put(part.name(), data.schema(), data.value());
+                }
+            }
+        });
         return columns;
-    }
-
-    private static void requireKeyIn(String name, SinkRecord record) throws RecordException {
-        SchemaAndValue field = Fields.find(record.value(), name);
-        if (field == null || !String.valueOf(field.value()).equals(String.valueOf(record.key()))) {
-            throw new RecordException("the key is not in the field '" + name
-                    + "', as that of the first row is; set format.output.fields=key,value");
-        }
-    }
-
-    private static Map<String, @Nullable Object> fieldsOf(@Nullable Object part) {
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        if (part instanceof Struct struct && hasFields(part)) {
-            struct.schema().fields().forEach(field -> fields.put(field.name(), Fields.value(struct, field)));
-        } else if (part instanceof Map<?, ?> map) {
-            map.forEach((name, value) -> fields.put(String.valueOf(name), value));
-        }
-        return fields;
     }
 
     private void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
@@ -149,7 +131,7 @@ public final class RecordColumns {
         Object value = record.value();
         if (!valueFields.isEmpty()) {
             readNamed(valueFields, value, row);
-        } else if (hasFields(value)) {
+        } else if (Fields.areIn(value)) {
             readFields("", record.valueSchema(), value, row);
         } else if (value != null) {
             row.put("value", record.valueSchema(), value);
@@ -158,7 +140,7 @@ public final class RecordColumns {
 
     private void readKey(SinkRecord record, Row row) throws RecordException {
         Object key = record.key();
-        if (hasFields(key)) {
+        if (Fields.areIn(key)) {
             readFields("key.", record.keySchema(), key, row);
         } else {
             row.put("key", record.keySchema(), key);
@@ -191,17 +173,14 @@ public final class RecordColumns {
             return;
         }
         // A missing struct has the same columns as a present one.
-        boolean isNested =
-                value == null ? schema != null && ConnectTypes.valueType(schema) == ValueType.STRUCT : hasFields(value);
+        boolean isNested = value == null
+                ? schema != null && ConnectTypes.valueType(schema) == ValueType.STRUCT
+                : Fields.areIn(value);
         if (flattens && isNested) {
             readFields(name + ".", schema, value, row);
         } else {
             row.put(name, schema, value);
         }
-    }
-
-    private static boolean hasFields(@Nullable Object value) {
-        return ValueText.isNested(value) && !(value instanceof Collection);
     }
 
     private static String name(@Nullable Schema schema, @Nullable Object key) throws RecordException {
