@@ -28,6 +28,16 @@ public final class ConnectTypes {
         return logical == null ? carrier(schema) : logical.valueType();
     }
 
+    /** Returns whether a schema's values are numbers that need not be whole. */
+    public static boolean hasFractions(Schema schema) {
+        return switch (valueType(schema)) {
+            case FLOAT32, FLOAT64 -> true;
+            case DECIMAL ->
+                schema.parameters() == null || !"0".equals(schema.parameters().get(Decimal.SCALE_FIELD));
+            default -> false;
+        };
+    }
+
     /** Starts the schema of a logical type. A {@link LogicalType#CONNECT_DECIMAL} has the scale 0. */
     public static SchemaBuilder builder(LogicalType type) {
         if (type == LogicalType.CONNECT_DECIMAL) {
@@ -61,10 +71,16 @@ public final class ConnectTypes {
 
     /** Returns a schema that differs in these two parts. */
     public static Schema copy(Schema type, boolean optional, @Nullable Map<String, String> parameters) {
+        return copy(type, optional, type.defaultValue(), parameters);
+    }
+
+    /** Returns a schema that differs in these three parts. */
+    public static Schema copy(
+            Schema type, boolean optional, @Nullable Object defaultValue, @Nullable Map<String, String> parameters) {
         return new ConnectSchema(
                 type.type(),
                 optional,
-                type.defaultValue(),
+                defaultValue,
                 type.name(),
                 type.version(),
                 type.doc(),

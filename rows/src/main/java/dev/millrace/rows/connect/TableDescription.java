@@ -3,26 +3,19 @@ package dev.millrace.rows.connect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.ValueException;
-import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.JsonReader;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
@@ -116,35 +109,9 @@ public record TableDescription(Schema columns, List<String> key) {
     public SourceRecord toRecord(
             Map<String, ?> partition, Map<String, ?> offset, String topic, @Nullable Schema keySchema) {
         var record = new SourceRecord(
-                partition, offset, topic, keySchema, keySchema == null ? null : anyValue(keySchema), null, null);
+                partition, offset, topic, keySchema, keySchema == null ? null : Zeros.of(keySchema), null, null);
         record.headers().add(header());
         return record;
-    }
-
-    private static Object anyValue(Schema schema) {
-        ValueType type = ConnectTypes.valueType(schema);
-        if (type == ValueType.STRUCT) {
-            Struct struct = new Struct(schema);
-            schema.fields().forEach(field -> struct.put(field, anyValue(field.schema())));
-            return struct;
-        }
-        Object value =
-                switch (type) {
-                    case DATE -> LocalDate.EPOCH;
-                    case TIME, TIME_WITH_ZONE -> LocalTime.MIDNIGHT;
-                    case TIMESTAMP, LOCAL_TIMESTAMP -> Instant.EPOCH;
-                    case DURATION, INTERVAL -> Duration.ZERO;
-                    case UUID -> new UUID(0, 0).toString();
-                    case BYTES -> new byte[0];
-                    case ARRAY -> List.of();
-                    case MAP -> Map.of();
-                    default -> 0L;
-                };
-        try {
-            return Objects.requireNonNull(ConnectValues.toConnect(schema, value));
-        } catch (ValueException e) {
-            throw new IllegalStateException("each type holds its zero", e);
-        }
     }
 
     /** Returns whether a record has a description and no row. */

@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.Fields;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -111,20 +112,7 @@ final class FieldAccess {
     }
 
     static Schema optional(Schema schema) {
-        Schema.Type type = schema.type();
-        return schema.isOptional()
-                ? schema
-                : new ConnectSchema(
-                        type,
-                        true,
-                        null,
-                        schema.name(),
-                        schema.version(),
-                        schema.doc(),
-                        schema.parameters(),
-                        type == Schema.Type.STRUCT ? schema.fields() : null,
-                        type == Schema.Type.MAP ? schema.keySchema() : null,
-                        type == Schema.Type.MAP || type == Schema.Type.ARRAY ? schema.valueSchema() : null);
+        return schema.isOptional() ? schema : ConnectTypes.copy(schema, true, null, schema.parameters());
     }
 
     static SchemaAndValue optional(SchemaAndValue data) {
