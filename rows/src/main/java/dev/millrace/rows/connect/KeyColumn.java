@@ -1,7 +1,5 @@
 package dev.millrace.rows.connect;
 
-import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.header.ConnectHeaders;
@@ -21,25 +19,7 @@ public final class KeyColumn {
 
     private static final String QUOTE = "\"";
 
-    /** Such a key may equal a count, a sum or a flag by chance. */
-    private static final Pattern COMMON_VALUE = Pattern.compile("-?[0-9.]*|true|false");
-
-    private static final Pattern ID = Pattern.compile("(?i:(.*[^\\p{L}])?(id|key))|.*\\p{Ll}(Id|ID|Key)");
-
     private KeyColumn() {}
-
-    /** Returns the only field of a value that repeats a key without a name; null if there is none. */
-    public static @Nullable String repeatedIn(Map<String, @Nullable Object> fields, Object key) {
-        String text = key.toString();
-        boolean needsId = COMMON_VALUE.matcher(text).matches();
-        List<String> equal = fields.entrySet().stream()
-                .filter(field ->
-                        field.getValue() != null && text.equals(field.getValue().toString()))
-                .map(Map.Entry::getKey)
-                .filter(name -> !needsId || ID.matcher(name).matches())
-                .toList();
-        return equal.size() == 1 ? equal.get(0) : null;
-    }
 
     /** Returns the header for a column. A name that could be read as something other than text is in double quotes. */
     public static Header header(String name) {

@@ -15,6 +15,7 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
@@ -87,6 +88,12 @@ final class Feed implements AutoCloseable {
     }
 
     private static Schema schemaOf(Object value) {
+        if (value instanceof Struct struct) {
+            return struct.schema();
+        }
+        if (value instanceof java.util.Date) {
+            return Timestamp.SCHEMA;
+        }
         return value instanceof String ? Schema.OPTIONAL_STRING_SCHEMA : Schema.OPTIONAL_INT32_SCHEMA;
     }
 

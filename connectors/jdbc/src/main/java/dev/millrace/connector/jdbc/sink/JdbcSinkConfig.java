@@ -146,6 +146,10 @@ public final class JdbcSinkConfig {
                         && (!(dialect() instanceof SqliteDialect)
                                 || rules.fields().mixesTypes()),
                 rules.action() == Row.Action.UPSERT && rules.primaryKey().usesRecordKey(),
+                exactlyOnce()
+                        && String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))
+                                .strip()
+                                .equals("1"),
                 names::spelling);
     }
 

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SinkWriter implements WaitingWriter {
 
-    /** A record and its row. A record without a row has failed or defines a table, and only moves the offset. */
+    /** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
     private record Item(SinkRecord record, @Nullable Row row) {}
 
     /** The tables have changed since the rows were made. */
@@ -113,6 +113,7 @@ final class SinkWriter implements WaitingWriter {
             }
             left = fresh.subList(written, fresh.size());
         }
+        rows.expect(List.of());
         badRecords.endBatch();
     }
 
@@ -120,13 +121,19 @@ final class SinkWriter implements WaitingWriter {
     @Nullable
     List<Row> rowsOf(List<SinkRecord> records) {
         List<Row> made = new ArrayList<>(records.size());
+        rows.expect(records);
         try {
             for (SinkRecord record : records) {
+                if (rows.deletesNothing(record)) {
+                    return null;
+                }
                 made.add(rows.make(record));
             }
             return made;
         } catch (RowException | ConnectException | JdbiException e) {
             return null;
+        } finally {
+            rows.expect(List.of());
         }
     }
 
@@ -175,6 +182,7 @@ final class SinkWriter implements WaitingWriter {
 
     private void writeInOrder(List<SinkRecord> records) {
         List<Item> items = new ArrayList<>(records.size());
+        rows.expect(records);
         for (SinkRecord record : records) {
             try {
                 items.add(item(record));
@@ -200,7 +208,7 @@ final class SinkWriter implements WaitingWriter {
             rows.define(record);
             return new Item(record, null);
         }
-        return new Item(record, rows.make(record));
+        return new Item(record, rows.deletesNothing(record) ? null : rows.make(record));
     }
 
     /** Checks once per batch whether a failure comes from an outdated table definition. */

@@ -15,6 +15,8 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.type.ValueType;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,7 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -81,7 +82,7 @@ public final class Mismatches {
     public List<String> of(SinkRecord described) {
         found.clear();
         try {
-            Shape shape = shapes.of(withValues(described));
+            Shape shape = shapes.of(withValues(described), !hasOpenKey(described));
             Catalog.Table table = tables.find(shape.table());
             if (table == null) {
                 found.addAll(tables.obstaclesToCreation(shape));
@@ -95,6 +96,20 @@ public final class Mismatches {
             found.add("topic " + described.topic() + ": " + e.getMessage());
         }
         return found.stream().map(Printable::line).toList();
+    }
+
+    /** Returns whether only the rows tell the columns of the key, as for most results of jobs. */
+    private static boolean hasOpenKey(SinkRecord described) {
+        return described.keySchema() != null && described.keySchema().isOptional() && KeyColumn.of(described) == null;
+    }
+
+    /** Returns whether a key that is not compared may fill a column. */
+    private boolean mayBeOfKey(TableColumn column, SinkRecord record) {
+        return hasOpenKey(record)
+                && Stream.concat(
+                                rules.primaryKey().fields().stream(),
+                                KeyPart.of(record.key()).stream().map(part -> KeyColumns.ownName(part, List.of())))
+                        .anyMatch(column.name()::equalsIgnoreCase);
     }
 
     /** Only the classes of key and value count. */
@@ -133,6 +148,7 @@ public final class Mismatches {
                     !column.nullable() && !column.hasDefault() && !column.computed() && !column.primaryKey();
             if (needsValue
                     && !written.contains(column.name())
+                    && !mayBeOfKey(column, shape.record())
                     && rules.action() != Row.Action.UPDATE
                     && !tables.relaxes(table.name())) {
                 found.add(place(table.name(), column) + " needs a value, and the rows of "
@@ -199,17 +215,9 @@ public final class Mismatches {
     }
 
     private boolean mayNotHold(ColumnType column, Schema field, ValueType given) {
-        boolean hasFractions = given == ValueType.FLOAT32
-                || given == ValueType.FLOAT64
-                || (given == ValueType.DECIMAL
-                        && !"0"
-                                .equals(
-                                        field.parameters() == null
-                                                ? null
-                                                : field.parameters().get(Decimal.SCALE_FIELD)));
         return !rules.fields().mixesTypes()
                 && ((given == ValueType.STRING && NUMBERS.contains(column.kind()))
-                        || (hasFractions && column.kind() == Kind.WHOLE_NUMBER));
+                        || (ConnectTypes.hasFractions(field) && column.kind() == Kind.WHOLE_NUMBER));
     }
 
     /** H2 upserts without one. For MySQL any unique key counts, but a shorter one would merge rows. */

@@ -40,6 +40,11 @@ public record PrimaryKey(Mode mode, List<String> fields) {
         return mode == Mode.RECORD_KEY || mode == Mode.AUTO;
     }
 
+    /** Returns whether the settings leave the key's columns to the sink. */
+    boolean isInferred() {
+        return mode == Mode.AUTO && fields.isEmpty();
+    }
+
     /** Returns whether a record is written without a key. */
     boolean isAbsentFrom(SinkRecord record) {
         return mode == Mode.NONE || (mode == Mode.AUTO && record.key() == null && fields.isEmpty());

@@ -69,7 +69,7 @@ public final class RowMaker {
     private record Mapping(
             Target target,
             List<Input> inputs,
-            @Nullable Input keyInValue,
+            List<Shape.Copy> copies,
             Map<String, ColumnDefinition> own,
             BitSet behind) {
 
@@ -92,6 +92,9 @@ public final class RowMaker {
     private final Map<ShapeKey, Mapping> mappings = new HashMap<>();
     private final Set<String> warnings = new HashSet<>();
 
+    /** The answers of {@link #deletesNothing} by topic, until a table may have been created. */
+    private final Map<String, Boolean> lacksTable = new HashMap<>();
+
     /** The entry for the last record. Most records are like the one before, and the hash of a schema is slow. */
     private Map.@Nullable Entry<ShapeKey, Mapping> last;
 
@@ -100,6 +103,25 @@ public final class RowMaker {
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
         this.columnValues = new ColumnValues(types, rules);
+    }
+
+    /** Takes the records that are converted next. They show which fields repeat the key of a new table. */
+    public void expect(List<SinkRecord> records) {
+        shapes.keyColumns().expect(records);
+        lacksTable.clear();
+    }
+
+    /** Returns whether a record is a tombstone for a missing table, whose columns only a row can tell. */
+    public boolean deletesNothing(SinkRecord record) throws RowException {
+        if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
+            return false;
+        }
+        Boolean lacks = lacksTable.get(record.topic());
+        if (lacks == null) {
+            lacks = shapes.keyColumns().isRevocable(record) && tables.find(tables.of(record)) == null;
+            lacksTable.put(record.topic(), lacks);
+        }
+        return lacks;
     }
 
     /**
@@ -117,11 +139,12 @@ public final class RowMaker {
             values[i] = value(record, mapping.inputs().get(i), mapping, i);
             whole &= values[i] != UNAVAILABLE;
         }
-        Input copy = mapping.keyInValue();
-        if (copy != null && !Key.isSame(values[0], value(record, copy, mapping, 0))) {
-            throw new RowException(
-                    place(target, 0)
-                            + " has one value in the record's key and another in its value; name the key's column with pk.fields");
+        for (Shape.Copy copy : mapping.copies()) {
+            if (!Key.isSame(values[copy.index()], value(record, copy.field(), mapping, copy.index()))) {
+                throw new RowException(
+                        place(target, copy.index())
+                                + " has one value in the record's key and another in its value; name the key's column with pk.fields");
+            }
         }
         if (!whole) {
             return partial(target, values);
@@ -182,7 +205,7 @@ public final class RowMaker {
                 return UNAVAILABLE;
             }
             Object value = columnValues.fit(target.columns().get(index).type(), input.schema(), given);
-            Loss loss = columnValues.loss();
+            Loss loss = lossOf(input, given, value);
             if (mapping.isBehind(record, index)) {
                 throw new ValueException("needs the wider type of its field");
             }
@@ -193,6 +216,16 @@ public final class RowMaker {
         } catch (ValueException e) {
             throw new RowException(place(target, index) + " " + e.reason());
         }
+    }
+
+    /** Returns the loss of the last conversion. A job may have read a number as a key of text, which loses nothing. */
+    private @Nullable Loss lossOf(Input input, @Nullable Object given, @Nullable Object fitted) {
+        Loss loss = columnValues.loss();
+        return loss == Loss.TEXT_AS_NUMBER
+                        && input.column().key()
+                        && String.valueOf(fitted).equals(given)
+                ? null
+                : loss;
     }
 
     private void accept(Loss loss, Target target, int index) throws ValueException {
@@ -208,7 +241,7 @@ public final class RowMaker {
         }
     }
 
-    /** Widens a column that is too narrow for a refused record. Returns whether the record is to be made again. */
+    /** Widens a column that is too narrow for a refused record, or splits it. Returns whether the record is to be made again. */
     public boolean grow(SinkRecord record) {
         DescribedTables described = tables.growing();
         if (described == null || record.value() == null) {
@@ -216,6 +249,15 @@ public final class RowMaker {
         }
         try {
             Mapping mapping = mapping(record);
+            Target target = mapping.target();
+            for (Shape.Copy copy : mapping.copies()) {
+                TableColumn column = target.columns().get(copy.index());
+                if (shapes.keyColumns().isRevocable(record)
+                        && tables.mayGrow(target.table(), column)
+                        && !copy.part().isIn(copy.field().column().name(), record)) {
+                    return tables.separateKey(target, column, copy.part());
+                }
+            }
             for (int i = 0; i < mapping.inputs().size(); i++) {
                 if (tables.mayGrow(
                                 mapping.target().table(),
@@ -237,8 +279,7 @@ public final class RowMaker {
         boolean isLoss = false;
         boolean isRefused = false;
         try {
-            columnValues.fit(column.type(), input.schema(), given);
-            Loss loss = columnValues.loss();
+            Loss loss = lossOf(input, given, columnValues.fit(column.type(), input.schema(), given));
             isLoss = loss != null && loss.isOfNarrowColumn();
         } catch (ValueException e) {
             isRefused = true;
@@ -293,6 +334,7 @@ public final class RowMaker {
         ShapeKey key = new ShapeKey(topic, copy(keyForm), copy(valueForm), keyColumn);
         Mapping mapping = mappings.get(key);
         if (mapping == null) {
+            lacksTable.clear();
             define(record);
             mapping = mapping(shapes.of(record), record.value() == null);
             if (mappings.size() >= SHAPES_MAX) {
@@ -349,9 +391,9 @@ public final class RowMaker {
                     tables.isBehind(
                             target.table(),
                             columns.get(i),
-                            input.schema(),
+                            input.schema() == null ? null : input.column().type(),
                             own.get(input.column().name())));
         }
-        return new Mapping(target, inputs, shape.keyInValue(), own, behind);
+        return new Mapping(target, inputs, shape.copies(), own, behind);
     }
 }

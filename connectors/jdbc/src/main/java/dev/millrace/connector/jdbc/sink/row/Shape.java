@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.KeyPart;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record the first one
  * @param inputs keys first
- * @param keyInValue the value's field for the key's column, if the settings don't name that column; it must equal the key
+ * @param copies the fields that share a column with a part of the key, if the settings don't name that column
  * @param order the order of the columns in a new table; those that it lacks come first
  */
-record Shape(
-        SinkRecord record,
-        TableName table,
-        List<Input> inputs,
-        @Nullable Input keyInValue,
-        List<String> order) {
+record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> copies, List<String> order) {
 
     /** Reads one column's value from a record. */
     interface Source {
@@ -42,6 +38,13 @@ record Shape(
     record Input(Column column, @Nullable Schema schema, Source source) {}
 
     /**
+     * A field that must equal a part of the key.
+     *
+     * @param index that of the part's input
+     */
+    record Copy(int index, KeyPart part, Input field) {}
+
+    /**
      * Returns the shape with one input for each column. Fields whose names differ only in case may share one, if no record has both.
      *
      * @param columnOf returns the same text for the fields of one column
@@ -53,7 +56,7 @@ record Shape(
             Input first = byColumn.get(column);
             byColumn.put(column, first == null ? input : either(first, input));
         }
-        return new Shape(record, table, List.copyOf(byColumn.values()), keyInValue, order);
+        return new Shape(record, table, List.copyOf(byColumn.values()), copies, order);
     }
 
     private Input either(Input first, Input second) throws RowException {

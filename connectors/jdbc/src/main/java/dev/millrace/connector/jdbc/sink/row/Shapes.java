@@ -11,7 +11,7 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.KeyColumn;
-import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -49,14 +50,24 @@ final class Shapes {
     private final RowRules rules;
     private final RowRules.Fields fields;
     private final Tables tables;
+    private final KeyColumns keyColumns;
 
     Shapes(RowRules rules, Tables tables) {
         this.rules = rules;
         this.fields = rules.fields();
         this.tables = tables;
+        this.keyColumns = new KeyColumns(rules, tables);
+    }
+
+    KeyColumns keyColumns() {
+        return keyColumns;
     }
 
     Shape of(SinkRecord record) throws RowException {
+        return of(record, true);
+    }
+
+    Shape of(SinkRecord record, boolean withKey) throws RowException {
         if (record.value() == null && !rules.deletes()) {
             throw new RowException("the record has no value; with delete.enabled=true that deletes its row");
         }
@@ -65,10 +76,23 @@ final class Shapes {
         }
         TableName table = tables.of(record);
         Map<String, Input> value = record.value() == null ? Map.of() : value(record, table);
-        List<Input> inputs = new ArrayList<>(keys(record, table, value));
+        List<KeyColumns.Choice> inferred = withKey ? inferredKey(record, table) : List.of();
+        List<Input> inputs = new ArrayList<>(withKey && inferred.isEmpty() ? keys(record, table, value) : List.of());
+        List<Shape.Copy> copies = new ArrayList<>();
+        for (KeyColumns.Choice choice : inferred) {
+            KeyPart part = choice.part();
+            // Of two fields with one name, the key's counts.
+            boolean isOwn = part.path().equals(List.of(choice.column()));
+            String name = isOwn ? null : Catalog.match(choice.column(), value.keySet());
+            Input field = name == null ? null : value.get(name);
+            if (field != null) {
+                copies.add(new Shape.Copy(inputs.size(), part, field));
+            }
+            inputs.add(keyInput(record, table, part, name == null ? choice.column() : name, field));
+        }
         List<String> keys = inputs.stream().map(key -> key.column().name()).toList();
         value.forEach((name, input) -> {
-            if (!keys.contains(name) && (fields.includes(name) || !hasFields(record.value()))) {
+            if (!keys.contains(name) && (fields.includes(name) || !Fields.areIn(record.value()))) {
                 inputs.add(input);
             }
         });
@@ -77,8 +101,7 @@ final class Shapes {
         }
         List<String> order =
                 rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? List.copyOf(value.keySet()) : List.of();
-        return tables.merged(new Shape(
-                record, table, List.copyOf(inputs), infersKey(record) ? value.get(keys.get(0)) : null, order));
+        return tables.merged(new Shape(record, table, List.copyOf(inputs), copies, order));
     }
 
     /** Returns whether the key is a single value whose column the settings don't name. */
@@ -86,11 +109,19 @@ final class Shapes {
         return rules.primaryKey().usesRecordKey()
                 && record.key() != null
                 && rules.primaryKey().fields().isEmpty()
-                && !hasFields(record.key());
+                && !Fields.areIn(record.key());
     }
 
-    private static boolean hasFields(@Nullable Object part) {
-        return ValueText.isNested(part) && !(part instanceof Collection);
+    /** Returns the columns of a key with unnamed parts; none if the settings or the key name them all. */
+    private List<KeyColumns.Choice> inferredKey(SinkRecord record, TableName wanted) throws RowException {
+        if (infersKey(record)) {
+            return List.of(new KeyColumns.Choice(KeyPart.WHOLE, keyColumn(record, wanted)));
+        }
+        if (!rules.primaryKey().isInferred() || !KeyColumns.hasUnnamedParts(record)) {
+            return List.of();
+        }
+        Catalog.Table table = tables.find(wanted);
+        return table == null ? keyColumns.byRows(record, true) : keyColumns.byPrimaryKey(record, table);
     }
 
     private List<Input> keys(SinkRecord record, TableName table, Map<String, Input> value) throws RowException {
@@ -124,7 +155,7 @@ final class Shapes {
         if (key == null) {
             throw new RowException("the record has no key, which pk.mode=record_key needs");
         }
-        if (key instanceof Struct struct && hasFields(key)) {
+        if (key instanceof Struct struct && Fields.areIn(key)) {
             Map<String, Input> all = fieldsOf(struct.schema(), SinkRecord::key);
             return chosen(all, names.isEmpty() ? List.copyOf(all.keySet()) : names, "key");
         }
@@ -141,15 +172,23 @@ final class Shapes {
         if (names.size() > 1) {
             throw new RowException("the key is a single value: pk.fields must name the one column for it");
         }
-        String name = names.isEmpty() ? keyColumn(record, table, value) : names.get(0);
-        Input single = single(name, table, record.keySchema(), key, SinkRecord::key);
+        return List.of(keyInput(record, table, KeyPart.WHOLE, names.get(0), value.get(names.get(0))));
+    }
+
+    private Input keyInput(SinkRecord record, TableName table, KeyPart part, String name, @Nullable Input field)
+            throws RowException {
+        SchemaAndValue first = part.read(record);
+        Source source = part.path().isEmpty()
+                ? SinkRecord::key
+                : each -> part.read(each).value();
+        Input own = single(name, table, first.schema(), first.value(), source);
         // A job may have read a number as a key of text.
-        Input field = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? value.get(name) : null;
-        return List.of(asKey(field == null ? single : new Input(field.column(), single.schema(), single.source())));
+        boolean hasFieldsType = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
+        return asKey(field != null && hasFieldsType ? new Input(field.column(), own.schema(), source) : own);
     }
 
     /** Returns the column that the key's source has named; if the table has none such, that of its primary key. */
-    private String keyColumn(SinkRecord record, TableName wanted, Map<String, Input> value) throws RowException {
+    private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);
         if (table != null
@@ -158,14 +197,13 @@ final class Shapes {
             name = table.primaryKey().get(0);
         }
         if (name == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
-            name = KeyField.choose(record, value);
+            name = keyColumns.byRows(record, table == null).get(0).column();
         }
         if (name == null) {
             throw new RowException("the key is a single value, and there is no table " + wanted
                     + " with a primary key of one column: pk.fields must name the one column for it");
         }
-        String field = Catalog.match(name, value.keySet());
-        return field == null ? name : field;
+        return name;
     }
 
     private static List<Input> chosen(Map<String, Input> all, List<String> names, String part) throws RowException {
@@ -183,7 +221,7 @@ final class Shapes {
 
     private Map<String, Input> value(SinkRecord record, TableName table) throws RowException {
         Object value = record.value();
-        if (value instanceof Struct struct && hasFields(value)) {
+        if (value instanceof Struct struct && Fields.areIn(value)) {
             return fieldsOf(struct.schema(), SinkRecord::value);
         }
         if (value instanceof Map<?, ?> map) {

@@ -12,6 +12,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -105,6 +106,22 @@ public final class Tables {
 
     boolean mayGrow(TableName table, TableColumn column) {
         return rules.evolves() && described != null && described.growth().mayGrow(table, column);
+    }
+
+    List<String> orderedPrimaryKey(Catalog.Table table) {
+        return database.describe(handle -> Catalog.primaryKey(handle, dialect, table.name()));
+    }
+
+    /** Returns whether {@link #separateKey} works for the tables that this sink creates. */
+    boolean separatesKeys() {
+        return rules.creates() && rules.evolves() && described != null && described.separatesKeys();
+    }
+
+    /** Gives a part of the key its own column, in place of one that it has shared with a field. Returns whether that has worked. */
+    boolean separateKey(Target target, TableColumn shared, KeyPart part) {
+        String name =
+                created(KeyColumns.ownName(part, target.definition().columns().keySet()));
+        return described != null && described.separation().begin(target.definition(), shared, name);
     }
 
     /** Returns whether it has dropped constraints of its own that may have refused a row. They come back after the load. */

@@ -39,10 +39,15 @@ public final class DescribedTables {
      * @param keepsSchemas whether a table that is named like its source goes to that source's schema
      * @param keepsSql whether a definition of the same engine counts with its own SQL
      * @param keepsConstraints whether a table has one row for each row of its source
+     * @param separatesKeys whether the notes last, and no other task could go on with the former columns of a key
      * @param setting spells the table of an original topic
      */
     public record Rules(
-            boolean keepsSchemas, boolean keepsSql, boolean keepsConstraints, UnaryOperator<String> setting) {}
+            boolean keepsSchemas,
+            boolean keepsSql,
+            boolean keepsConstraints,
+            boolean separatesKeys,
+            UnaryOperator<String> setting) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(DescribedTables.class);
 
@@ -80,6 +85,14 @@ public final class DescribedTables {
         return engine.isOfConstraint(refusal)
                 && growth.maker(table) != null
                 && new Suspension(statements, notes).suspend(table);
+    }
+
+    public boolean separatesKeys() {
+        return rules.separatesKeys();
+    }
+
+    public KeySeparation separation() {
+        return new KeySeparation(statements, notes, growth);
     }
 
     public EmptiedTables emptied() {
@@ -276,7 +289,8 @@ public final class DescribedTables {
         DefinedTable defined = definedIn(record);
         ColumnDefinition definition = defined == null ? null : defined.columns().get(column.name());
         List<String> types = definition != null && isOwn(defined) ? statements.createTypes(definition) : List.of();
-        if (definition == null || !addDefined(table, column, definition, isOwn(defined))) {
+        if (!separation().finish(table, column.name())
+                && (definition == null || !addDefined(table, column, definition, isOwn(defined)))) {
             plain.run();
         }
         TableNote note = notes.of(wanted);

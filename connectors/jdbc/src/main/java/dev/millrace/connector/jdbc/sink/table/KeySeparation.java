@@ -1,0 +1,84 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import java.util.List;
+import org.jdbi.v3.core.JdbiException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Splits a column of the primary key that a field has shared with the record's key, when a row shows that they were equal by chance.
+ * The column stays in the primary key under the key's name, and the field gets a copy. The copy has a temporary name until the sink
+ * misses the field's column, so a task may die after any statement.
+ */
+public final class KeySeparation {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KeySeparation.class);
+
+    private final Statements statements;
+    private final TableNotes notes;
+    private final ColumnGrowth growth;
+
+    KeySeparation(Statements statements, TableNotes notes, ColumnGrowth growth) {
+        this.statements = statements;
+        this.notes = notes;
+        this.growth = growth;
+    }
+
+    /** Copies a column, and renames it. Returns whether the database has done so. */
+    public boolean begin(Catalog.Table table, TableColumn shared, String keyName) {
+        String name = statements.engine().dialect().quote(table.name());
+        String copy = copyOf(shared.name());
+        String type = shared.type().name();
+        notes.own().stream()
+                .filter(note -> note.name().equals(table.name()))
+                .forEach(note -> growth.onMade(note, new TableNote.MadeColumn(keyName, type, ""), List.of()));
+        JdbiException refusal = statements.attempt(handle -> {
+            if (!table.columns().containsKey(copy)) {
+                Engine.execute(handle, "ALTER TABLE " + name + " ADD COLUMN " + quote(copy) + " " + type);
+            }
+            Engine.execute(handle, "UPDATE " + name + " SET " + quote(copy) + " = " + quote(shared.name()));
+            Engine.execute(handle, renaming(table.name(), shared.name(), keyName));
+        });
+        if (refusal == null) {
+            LOG.warn(
+                    "Table {} has its key in the column '{}' from here on, because a row has another value in '{}'.",
+                    table.name(),
+                    keyName,
+                    Printable.line(shared.name()));
+        } else {
+            LOG.warn(
+                    "Table {} can't get a column for its key: {}",
+                    table.name(),
+                    statements.database().explain(refusal));
+        }
+        return refusal == null;
+    }
+
+    /** Gives the copy of a missing column its name. Returns whether there was one. */
+    boolean finish(TableName table, String column) {
+        Catalog.Table found = statements.find(table);
+        if (found == null || !found.columns().containsKey(copyOf(column))) {
+            return false;
+        }
+        statements.database().define(renaming(table, copyOf(column), column));
+        return true;
+    }
+
+    private static String copyOf(String column) {
+        return "millrace_" + Integer.toHexString(column.hashCode());
+    }
+
+    private String renaming(TableName table, String from, String to) {
+        return "ALTER TABLE " + statements.engine().dialect().quote(table) + " RENAME COLUMN " + quote(from) + " TO "
+                + quote(to);
+    }
+
+    private String quote(String column) {
+        return statements.engine().dialect().quote(column);
+    }
+}

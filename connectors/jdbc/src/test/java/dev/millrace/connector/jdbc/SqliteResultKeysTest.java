@@ -1,0 +1,8 @@
+package dev.millrace.connector.jdbc;
+
+class SqliteResultKeysTest extends ResultKeysSuite {
+
+    SqliteResultKeysTest() {
+        super(TestDatabase.SQLITE);
+    }
+}
