@@ -2,15 +2,17 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.connect.Zeros;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The description of a topic's records on its way from a source to a reader.
@@ -22,7 +24,19 @@ record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
 
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
     private static final String OWN = "dev.millrace.connector.transforms.";
-    private static final Set<String> ROUTERS = Set.of(KAFKA + "RegexRouter", OWN + "TargetName");
+
+    /** The transformations whose topics and schemas don't depend on the values. */
+    private static final Set<String> PREDICTABLE = Set.of(
+            KAFKA + "RegexRouter",
+            KAFKA + "ValueToKey",
+            KAFKA + "ReplaceField$Key",
+            KAFKA + "ReplaceField$Value",
+            KAFKA + "Flatten$Value",
+            OWN + "TargetName",
+            OWN + "DropKey",
+            OWN + "ExpressionMapping");
+
+    private static final Logger LOG = LoggerFactory.getLogger(DescribedTable.class);
     private static final String BY_TOPIC = KAFKA + "predicates.TopicNameMatches";
 
     /** Returns the description after a connector's transformations; null if only their results would tell it. */
@@ -52,17 +66,19 @@ record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
         if (type.equals(OWN + "ExpressionFilter")) {
             return new DescribedTable(record, true);
         }
-        if (type.equals(KAFKA + "ValueToKey")) {
-            return withKey(ConnectorDefinition.list(step.get("fields")));
-        }
-        if (!ROUTERS.contains(type)) {
+        if (!PREDICTABLE.contains(type)) {
             return null;
         }
         Map<String, String> alone = new HashMap<>(config);
         alone.put(ConnectorDefinition.TRANSFORMS, alias);
-        try (Transformations<SinkRecord> router = plugins.transformations(alone)) {
-            SinkRecord routed = router.apply(record);
-            return routed == null ? null : new DescribedTable(routed, mayHaveNoRows);
+        alone.put(ConnectorDefinition.TRANSFORMS + "." + alias + ".schemas.only", "true");
+        try (Transformations<SinkRecord> transformation = plugins.transformations(alone)) {
+            SinkRecord result =
+                    transformation.apply(with(record, zero(record.keySchema()), zero(record.valueSchema())));
+            return result == null ? null : new DescribedTable(with(result, null, null), mayHaveNoRows);
+        } catch (ConnectException e) {
+            LOG.debug("The first row of {} reports this: {}", record.topic(), e.getMessage());
+            return null;
         }
     }
 
@@ -70,17 +86,23 @@ record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
         return settings.getOrDefault(name, "").strip();
     }
 
-    private @Nullable DescribedTable withKey(List<String> fields) {
+    private static @Nullable Object zero(@Nullable Schema schema) {
+        return schema == null ? null : Zeros.of(schema);
+    }
+
+    private static SinkRecord with(SinkRecord record, @Nullable Object key, @Nullable Object value) {
+        return record.newRecord(record.topic(), 0, record.keySchema(), key, record.valueSchema(), value, null);
+    }
+
+    /** Returns the description for records that lose their schemas. Its fields are text, which may stand for any value. */
+    DescribedTable withoutTypes() {
         Schema rows = record.valueSchema();
-        SchemaBuilder key = SchemaBuilder.struct();
-        for (String name : fields) {
-            Field field = rows != null && rows.type() == Schema.Type.STRUCT ? rows.field(name) : null;
-            if (field == null) {
-                return null;
-            }
-            key.field(name, field.schema());
+        if (rows == null || rows.type() != Schema.Type.STRUCT) {
+            return this;
         }
+        SchemaBuilder names = SchemaBuilder.struct();
+        rows.fields().forEach(field -> names.field(field.name(), Schema.OPTIONAL_STRING_SCHEMA));
         return new DescribedTable(
-                record.newRecord(record.topic(), 0, key.build(), null, rows, null, null), mayHaveNoRows);
+                record.newRecord(record.topic(), 0, null, null, names.build(), null, null), mayHaveNoRows);
     }
 }

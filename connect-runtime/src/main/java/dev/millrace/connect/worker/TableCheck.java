@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the tables of sources with the targets of sinks and the records of jobs, before any row is read. Connect's API has no
- * such methods, so a source may have the first of these, and a sink or job the second. They are found by reflection:
+ * such methods, so a source or job may have the first of these, and a sink or job the second. They are found by reflection:
  *
  * <pre>
  * public List&lt;SourceRecord&gt; describeTables(Map&lt;String, String&gt; settings)
@@ -120,15 +120,17 @@ public final class TableCheck {
         if (knownTables(source).isEmpty()) {
             return tables;
         }
-        boolean isJob = plugins.connector(reader).type() == PluginType.JOB;
+
         Map<String, String> from = secrets.resolveToValidate(source);
         Map<String, String> to = secrets.resolveToValidate(reader);
         for (SourceRecord record : knownTables(source)) {
             boolean isEmpty = record.sourceOffset() != null
                     && Boolean.TRUE.equals(record.sourceOffset().get("empty"));
             DescribedTable table = new DescribedTable(asConsumed(record), isEmpty).after(from, plugins);
-            if (table != null && !isJob) {
+            if (table != null && !isJob(reader)) {
                 table = reaches(table.record(), from, to) ? table.after(to, plugins) : null;
+            } else if (table != null && !keepsSchemas(false, from)) {
+                table = table.withoutTypes();
             }
             if (table != null) {
                 tables.add(table);
@@ -146,8 +148,16 @@ public final class TableCheck {
                                         .strip());
         return isRead
                 && List.of(source, sink).stream()
-                        .allMatch(config -> plugins.keepsSchemas(false, config)
-                                && (table.keySchema() == null || plugins.keepsSchemas(true, config)));
+                        .allMatch(config -> keepsSchemas(false, config)
+                                && (table.keySchema() == null || keepsSchemas(true, config)));
+    }
+
+    private boolean keepsSchemas(boolean isKey, Map<String, String> config) {
+        return isJob(config) || plugins.keepsSchemas(isKey, config);
+    }
+
+    private boolean isJob(Map<String, String> config) {
+        return plugins.connector(config).type() == PluginType.JOB;
     }
 
     private static SinkRecord asConsumed(SourceRecord table) {

@@ -74,7 +74,9 @@ class TableCheckTest {
                 throw new ConnectException("no answer");
             }
             return tables.stream()
-                    .map(table -> table.topic() + (table.keySchema() == null ? "" : " with a key"))
+                    .map(table -> table.topic()
+                            + (table.valueSchema().field("id") == null ? " without id" : "")
+                            + (table.keySchema() == null ? "" : " with a key"))
                     .toList();
         }
 
@@ -153,7 +155,7 @@ class TableCheckTest {
 
     @Test
     void a_table_whose_columns_may_change_is_not_checked() throws IOException {
-        transform(source, "ReplaceField$Value", "exclude", "id", "predicate", "p");
+        transform(source, "ExtractField$Value", "field", "id", "predicate", "p");
         source.putAll(Map.of(
                 "predicates",
                 "p",
@@ -193,5 +195,12 @@ class TableCheckTest {
 
         source.put("fail", "");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void a_sink_gets_the_new_names_of_fields() throws IOException {
+        transform(source, "ReplaceField$Value", "renames", "id:number");
+
+        assertThat(problems()).containsExactly("ERROR out: a without id", "ERROR out: b without id");
     }
 }

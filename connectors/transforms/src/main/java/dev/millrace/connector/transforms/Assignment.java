@@ -64,6 +64,27 @@ final class Assignment {
         }
     }
 
+    /** Returns a record with the schemas that {@link #apply} gives; null if only the values tell them. */
+    <R extends ConnectRecord<R>> @Nullable R describe(R given, boolean sqlRules) {
+        Schema rows = given.valueSchema();
+        if (!target.root().equals("value") || target.names().isEmpty() || !(given.value() instanceof Struct)) {
+            return null;
+        }
+        R record = target.withWhole(given, new SchemaAndValue(rows, SampleValues.of(rows)));
+        SchemaAndValue source = copied == null ? null : copied.read(record);
+        SchemaAndValue field = target.read(record);
+        Schema before = field == null ? null : field.schema();
+        Schema schema = source == null ? type : source.schema();
+        if (schema == null) {
+            Object sample = expression.sample(record);
+            Schema number = sqlRules
+                    ? numbers.schema(record, Objects.requireNonNullElse(sample, NullValue.NULL_VALUE), before)
+                    : null;
+            schema = number != null || sample == null ? number : schema(sample, before);
+        }
+        return schema == null ? null : set(record, new SchemaAndValue(schema, SampleValues.of(schema)));
+    }
+
     private Optional<SchemaAndValue> result(ConnectRecord<?> record, boolean sqlRules) {
         boolean withSchema = needsSchema(record);
         if (copied != null && copied.whole(record).value() != null) {

@@ -3,12 +3,13 @@ package dev.millrace.connector.transforms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
+import org.jspecify.annotations.Nullable;
 
 /** Sets parts of a record to the results of expressions, in order, and then removes fields. */
 public final class ExpressionMapping<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
@@ -16,7 +17,10 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
     private static final String SET = "set";
     private static final String REMOVE = "remove";
 
-    private final List<UnaryOperator<R>> steps = new ArrayList<>();
+    /** With this setting, a worker asks for the schemas of the results. The record's values are made up, and null means unknown. */
+    private static final String SCHEMAS_ONLY = "schemas.only";
+
+    private final List<Function<R, @Nullable R>> steps = new ArrayList<>();
 
     @Override
     public ConfigDef config() {
@@ -42,12 +46,14 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         steps.clear();
         boolean sqlRules = config.getBoolean(Settings.SQL_RULES);
+        boolean describes = "true".equals(settings.get(SCHEMAS_ONLY));
         Assignments.parse(config.getString(SET))
-                .forEach(assignment -> steps.add(record -> assignment.apply(record, sqlRules)));
+                .forEach(assignment -> steps.add(record ->
+                        describes ? assignment.describe(record, sqlRules) : assignment.apply(record, sqlRules)));
         config.getList(REMOVE).forEach(path -> steps.add(removal(RecordPath.ofField(path))));
     }
 
-    private UnaryOperator<R> removal(RecordPath path) {
+    private Function<R, @Nullable R> removal(RecordPath path) {
         if (path.isInKeyOrValue()) {
             FieldEdit edit = new FieldEdit(path);
             return record -> edit.apply(record, field -> null);
@@ -64,10 +70,10 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
     }
 
     @Override
-    public R apply(R record) {
+    public @Nullable R apply(R record) {
         R current = record;
-        for (UnaryOperator<R> step : steps) {
-            current = step.apply(current);
+        for (int i = 0; current != null && i < steps.size(); i++) {
+            current = steps.get(i).apply(current);
         }
         return current;
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpressionMappingTest {
 
@@ -138,5 +139,33 @@ class ExpressionMappingTest {
         assertThatThrownBy(() -> new ExpressionMapping<SourceRecord>().config().parse(Map.of("set", set)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(message);
+    }
+
+    private static SourceRecord select(String expression, boolean schemasOnly) {
+        var mapping = new ExpressionMapping<SourceRecord>();
+        mapping.configure(Map.of(
+                "set", "value.x = " + expression, "sql.rules", "true", "schemas.only", String.valueOf(schemasOnly)));
+        return mapping.apply(Orders.record(Orders.order()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "value.at",
+                "value.items",
+                "value.price * 3",
+                "100 / value.id",
+                "value.id > 2",
+                "string(value.items[0].sku)",
+                "value.at + duration('1h')"
+            })
+    void tells_the_schema_of_a_result_without_the_values(String expression) {
+        assertThat(select(expression, true).valueSchema())
+                .isEqualTo(select(expression, false).valueSchema());
+    }
+
+    @Test
+    void tells_no_schema_that_only_a_value_shows() {
+        assertThat(select("value.items[0].sku", true)).isNull();
     }
 }
