@@ -50,6 +50,20 @@ public final class ExactJsonConverter extends JsonConverter {
         super(false); // Kafka's own mappers stay unused, so they need no generated code.
     }
 
+    /**
+     * Reads a schema as an envelope has it.
+     *
+     * @throws DataException if the text is none
+     */
+    public static Schema schemaOf(String text) {
+        var defaults = new NullDefaults(false, true);
+        try {
+            return new SchemaReader(new ValueDecoders(new Place("schema"), defaults), defaults).read(text);
+        } catch (IOException e) {
+            throw new DataException("The schema is not JSON: correct it", e);
+        }
+    }
+
     @Override
     public void configure(Map<String, ?> settings) {
         super.configure(settings);

@@ -36,6 +36,10 @@ final class SchemaReader {
         return decoders.plan(json.isNull() ? null : read(json, "the schema"));
     }
 
+    Schema read(String text) throws IOException {
+        return read(JSON.readTree(text), "the schema");
+    }
+
     /** {@code title} names this part of the schema in errors. */
     private Schema read(JsonNode json, String title) throws IOException {
         SchemaBuilder schema = ofType(json, title);

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The code of a job, ready to be loaded or uploaded. The same files give the same artifacts in any folder.
  *
  * @param artifacts in the order of the class path; none for a class of the workers
+ * @param outputs by topic; none unless the code is compiled here
  */
-public record JobCode(String className, List<Artifact> artifacts) {
+public record JobCode(String className, List<Artifact> artifacts, Map<String, OutputType> outputs) {
 
     /**
      * Compiles and packs a job's {@code source} and the pipeline's {@code classpath}, and finds the job's class.
@@ -34,7 +35,7 @@ public record JobCode(String className, List<Artifact> artifacts) {
         if (className != null
                 && declared.source() == null
                 && pipeline.classPath().isEmpty()) {
-            return new JobCode(className, List.of());
+            return new JobCode(className, List.of(), Map.of());
         }
         try {
             return of(
@@ -68,7 +69,7 @@ public record JobCode(String className, List<Artifact> artifacts) {
             String name =
                     className != null ? className : classes.find(source == null ? "classpath:" : packer.name(source));
             classes.check(name, source == null ? "on the pipeline's classpath" : "in " + packer.name(source));
-            return new JobCode(name, artifacts);
+            return new JobCode(name, artifacts, packer.outputs());
         } catch (PipelineException e) {
             throw new PipelineException("job " + job + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.code;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.code.CodeCache;
 import dev.millrace.connect.worker.code.Digests;
 import dev.millrace.pipeline.PipelineException;
@@ -33,8 +35,11 @@ final class Packer {
     /** Part of each key in the cache. A change of the jars' format or of the compiler's options raises it. */
     private static final String FORMAT = "1";
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final Path pipelineFolder;
     private final CodeCache cache;
+    private final Map<String, OutputType> outputs = new HashMap<>();
 
     Packer(Path pipelineFolder, CodeCache cache) {
         this.pipelineFolder = pipelineFolder;
@@ -115,16 +120,31 @@ final class Packer {
         libraries.forEach(library -> inputs.add(library.digest()));
         inputs.addAll(sources.fingerprints());
         inputs.addAll(fingerprints(resources));
+        // The types have an entry of their own, since another digest would make the job look changed.
+        String typesKey = Digests.of(List.of("outputs", Digests.of(inputs)));
         CodeCache.Entry jar = cached(inputs, file -> {
             Map<String, Jars.Contents> files = contents(resources);
-            compile(source, sources, libraries)
-                    .forEach((name, bytes) -> files.put(name, () -> new ByteArrayInputStream(bytes)));
+            SourceCompiler.Compiled compiled = compile(source, sources, libraries);
+            if (!compiled.outputs().isEmpty()) {
+                cache.put(typesKey, types -> JSON.writeValue(types.toFile(), compiled.outputs()));
+            }
+            compiled.classes().forEach((name, bytes) -> files.put(name, () -> new ByteArrayInputStream(bytes)));
             Jars.write(file, files);
         });
+        Optional<CodeCache.Entry> types = cache.find(typesKey);
+        if (types.isPresent()) {
+            outputs.putAll(
+                    JSON.readValue(types.get().path().toFile(), new TypeReference<Map<String, OutputType>>() {}));
+        }
         return new Artifact(name(source), jar.digest(), jar.path(), jar.path());
     }
 
-    private Map<String, byte[]> compile(Path source, Sources sources, List<Artifact> libraries) {
+    /** Returns the types that the compiled sources write, by topic. */
+    Map<String, OutputType> outputs() {
+        return Map.copyOf(outputs);
+    }
+
+    private SourceCompiler.Compiled compile(Path source, Sources sources, List<Artifact> libraries) {
         // Without the module, the classes that use javax.tools may not load.
         if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
             throw noCompiler(name(source), null);

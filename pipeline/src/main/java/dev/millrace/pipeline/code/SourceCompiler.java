@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.code;
 
+import com.sun.source.util.JavacTask;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
 import java.io.IOException;
@@ -31,6 +32,12 @@ final class SourceCompiler {
     /** The compiler recurses for each call of a chain, and the program's threads have small stacks. */
     private static final long STACK_BYTES = 16 << 20;
 
+    /**
+     * @param classes by their names in a jar
+     * @param outputs by topic
+     */
+    record Compiled(Map<String, byte[]> classes, Map<String, OutputType> outputs) {}
+
     private final Path pipelineFolder;
     private final List<Path> classPath;
 
@@ -40,11 +47,11 @@ final class SourceCompiler {
     }
 
     /**
-     * Returns the class files by their names in a jar.
+     * Compiles the sources.
      *
      * @throws PipelineException with a line for each of the first errors
      */
-    Map<String, byte[]> compile(String name, Sources sources) {
+    Compiled compile(String name, Sources sources) {
         var compilation = new FutureTask<>(() -> compileHere(name, sources));
         var thread = new Thread(null, compilation, "compiler", STACK_BYTES);
         thread.setDaemon(true);
@@ -65,7 +72,7 @@ final class SourceCompiler {
         }
     }
 
-    private Map<String, byte[]> compileHere(String name, Sources sources) throws IOException {
+    private Compiled compileHere(String name, Sources sources) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var output = new StringWriter();
@@ -74,14 +81,16 @@ final class SourceCompiler {
         try (var files = new CompilerFiles(standard, sources.neighbours())) {
             standard.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             var roots = sources.roots().stream().map(CompilerFiles.Input::new).toList();
-            JavaCompiler.CompilationTask task;
+            JavacTask task;
             try {
-                task = compiler.getTask(output, files, diagnostics, OPTIONS, null, roots);
+                task = (JavacTask) compiler.getTask(output, files, diagnostics, OPTIONS, null, roots);
             } catch (IllegalArgumentException e) { // Some JREs have the compiler's module, but no data for --release.
                 throw Packer.noCompiler(name, e);
             }
+            var scanner = new OutputScanner(task);
+            task.addTaskListener(scanner);
             if (task.call()) {
-                return files.classes();
+                return new Compiled(files.classes(), scanner.outputs());
             }
         }
         List<String> errors = diagnostics.getDiagnostics().stream()

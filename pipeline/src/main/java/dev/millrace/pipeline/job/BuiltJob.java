@@ -3,6 +3,7 @@ package dev.millrace.pipeline.job;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.millrace.connect.plugin.PluginExitError;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.code.OutputType;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
@@ -15,7 +16,9 @@ import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.OutputKeys;
 import dev.millrace.streams.plan.TopicLayout;
+import dev.millrace.streams.record.DeclaredType;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,11 +56,18 @@ record BuiltJob(
      * @throws PipelineException when the class is missing or no job, or when its settings are wrong
      */
     static BuiltJob of(JobConfig job, ClassLoader classes, JobEnvironment environment) {
+        return of(job, classes, environment, Map.of());
+    }
+
+    static BuiltJob of(
+            JobConfig job, ClassLoader classes, JobEnvironment environment, Map<String, OutputType> outputs) {
         String subject = "job " + job.name() + ": ";
         try {
             Class<?> type = Class.forName(job.className(), true, classes);
             if (Job.class.isAssignableFrom(type)) {
-                return of((Job) type.getConstructor().newInstance(), job, environment);
+                Map<String, DeclaredType> streams = new HashMap<>();
+                outputs.forEach((topic, stream) -> streams.put(topic, stream.load(classes)));
+                return of((Job) type.getConstructor().newInstance(), job, environment, streams);
             }
             if (KafkaJob.class.isAssignableFrom(type)) {
                 return KafkaJobs.build((KafkaJob) type.getConstructor().newInstance(), job, environment);
@@ -86,13 +96,15 @@ record BuiltJob(
         }
     }
 
-    private static BuiltJob of(Job instance, JobConfig job, JobEnvironment environment) {
+    private static BuiltJob of(
+            Job instance, JobConfig job, JobEnvironment environment, Map<String, DeclaredType> streams) {
         JobContext context = environment.context(job);
         Topology topology = instance.build(context);
         Map<String, Object> config = environment.config(job);
         environment.complete(config, context, KnownKeys.SERDE_PREFIX);
         var application = new StreamsApplication(topology, config);
         application.setUncaughtExceptionHandler(replacingThreads(job.threadReplacementsMax()));
+        boolean hasSerdes = config.containsKey("default.key.serde") || config.containsKey("default.value.serde");
         var topics = new JobTopics(
                 topology.sourceTopics(),
                 List.of(),
@@ -112,7 +124,7 @@ record BuiltJob(
                         topology.plan().hasBackfills(),
                         JobInspection.isTransactional(config),
                         application.stateOutline(),
-                        RequiredField.of(topology)),
+                        JobRecords.of(topology, hasSerdes ? Map.of() : streams)),
                 true,
                 layout -> JobTopology.of((InternalTopics) layout));
     }

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.source.SourceRecord;
 
 /** The connector of a streams job. {@link JobConfig} has its settings. */
 public final class JobConnector extends AbstractJobConnector {
@@ -46,11 +47,15 @@ public final class JobConnector extends AbstractJobConnector {
         return StateSetting.discarding(config, topics);
     }
 
-    /** Tells the worker which fields of the job's records the tables of sources lack. */
+    /** Tells the worker where tables don't fit the job's records. */
     public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
-        return StateSetting.requiredFields(settings).stream()
-                .flatMap(field -> tables.stream().flatMap(table -> field.missingFrom(table).stream()))
-                .toList();
+        JobRecords records = StateSetting.records(settings);
+        return tables.stream().flatMap(table -> records.check(table).stream()).toList();
+    }
+
+    /** Tells the worker the columns of the job's results. */
+    public List<SourceRecord> describeTables(Map<String, String> settings) {
+        return StateSetting.records(settings).describe();
     }
 
     @Override

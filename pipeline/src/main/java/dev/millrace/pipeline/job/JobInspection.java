@@ -2,11 +2,11 @@ package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.code.OutputType;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.streams.StreamsConfig;
 import dev.millrace.streams.evolution.StateOutline;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,7 +16,6 @@ import java.util.Map;
  * @param hasBackfills whether an added operator may have to process the rows of a table
  * @param transactional whether it processes exactly once
  * @param state the facts that decide which state the job continues
- * @param requiredFields of the topics that it reads as records
  */
 public record JobInspection(
         JobTopics topics,
@@ -24,7 +23,7 @@ public record JobInspection(
         boolean hasBackfills,
         boolean transactional,
         StateOutline state,
-        List<RequiredField> requiredFields) {
+        JobRecords records) {
 
     /** Takes the complete config, which a job's code may have changed. */
     static boolean isTransactional(Map<?, ?> config) {
@@ -37,6 +36,11 @@ public record JobInspection(
      * @throws PipelineException in one line that begins with the job's name, when the class is missing or no job, or a setting is wrong
      */
     public static JobInspection of(JobConfig job, ClassLoader classes) {
+        return of(job, classes, Map.of());
+    }
+
+    /** Does the same for a job whose outputs the compiler has seen. */
+    public static JobInspection of(JobConfig job, ClassLoader classes, Map<String, OutputType> outputs) {
         if (!JobConfig.isValidApplicationId(job.applicationId())) {
             throw new PipelineException("job " + job.name() + ": no topic can be called '" + job.applicationId()
                     + "': choose at most 200 letters from a to z, digits, '.', '_' and '-'");
@@ -44,7 +48,7 @@ public record JobInspection(
         // The job's start repeats the lines of these loggers in the worker's log.
         try (var silent = new SilentLoggers("org.apache.kafka.streams", "dev.millrace.streams.kafka");
                 ContextClassLoader ignored = ContextClassLoader.use(classes)) {
-            BuiltJob built = BuiltJob.of(job, classes, JobEnvironment.NOWHERE);
+            BuiltJob built = BuiltJob.of(job, classes, JobEnvironment.NOWHERE, outputs);
             built.close().accept(Duration.ZERO);
             return built.inspection();
         }

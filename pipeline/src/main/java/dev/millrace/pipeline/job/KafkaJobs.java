@@ -47,7 +47,7 @@ final class KafkaJobs {
                         false,
                         JobInspection.isTransactional(config),
                         application.stateOutline(),
-                        List.of()),
+                        JobRecords.UNKNOWN),
                 false,
                 layout -> KafkaJobTopology.of(description, layout));
     }

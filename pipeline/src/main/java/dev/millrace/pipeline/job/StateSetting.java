@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 
 /**
  * The setting {@value #NAME}, which has a job's {@link StateOutline} as JSON. With it, a worker applies the job's own rule for changed
- * topologies before the job is deployed, and without its code. Its member {@value #FIELDS} lets the worker compare
- * the job's records with the tables of sources; workers of earlier releases ignore it. Stateless.
+ * topologies before the job is deployed, and without its code. Its member {@value #RECORDS} lets the worker compare
+ * the job's records with the tables of sources and sinks; workers of earlier releases ignore it. Stateless.
  */
 public final class StateSetting {
 
     public static final String NAME = "job.state";
 
-    private static final String FIELDS = "requiredFields";
+    private static final String RECORDS = "records";
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -35,16 +35,15 @@ public final class StateSetting {
     private StateSetting() {}
 
     /** Returns the setting's value. */
-    public static String of(StateOutline outline, List<RequiredField> fields) {
+    public static String of(StateOutline outline, JobRecords records) {
         ObjectNode value = JSON.valueToTree(outline);
-        return (fields.isEmpty() ? value : value.set(FIELDS, JSON.valueToTree(fields))).toString();
+        return (records.equals(JobRecords.UNKNOWN) ? value : value.set(RECORDS, JSON.valueToTree(records))).toString();
     }
 
-    /** Returns the fields that the job of a config needs. */
-    static List<RequiredField> requiredFields(Map<String, String> config) {
+    static JobRecords records(Map<String, String> config) {
         try {
-            JsonNode fields = JSON.readTree(config.getOrDefault(NAME, "{}")).path(FIELDS);
-            return fields.isArray() ? List.of(JSON.treeToValue(fields, RequiredField[].class)) : List.of();
+            JsonNode records = JSON.readTree(config.getOrDefault(NAME, "{}")).path(RECORDS);
+            return records.isObject() ? JSON.treeToValue(records, JobRecords.class) : JobRecords.UNKNOWN;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(NAME + " is not usable", e);
         }
@@ -114,7 +113,7 @@ public final class StateSetting {
                                 outline.aggregates(),
                                 outline.keep(),
                                 discard),
-                        requiredFields(config)));
+                        records(config)));
         return changed;
     }
 

@@ -44,7 +44,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
     private static PlannedJob of(Pipeline pipeline, JobConfig config, JobCode code) {
         String name = config.name();
         try (URLClassLoader classes = code.loader()) {
-            return new PlannedJob(config, code, JobInspection.of(config, classes));
+            return new PlannedJob(config, code, JobInspection.of(config, classes, code.outputs()));
         } catch (PipelineException e) {
             throw new PipelineException(pipeline.places().at("jobs", name) + ": " + e.getMessage(), e);
         } catch (IOException e) {
@@ -69,7 +69,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         if (!code.artifacts().isEmpty()) {
             complete.put(CodeFiles.SETTING, CodeFiles.of(code.artifacts()));
         }
-        complete.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.requiredFields()));
+        complete.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.records()));
         return new DeclaredConnector(
                 config.connector(),
                 name,

@@ -254,4 +254,23 @@ class JobCodeTest {
         assertThatThrownBy(() -> code("notes.txt", null)).hasMessageContaining("notes.txt is no jar");
         assertThatThrownBy(() -> code("Absent.java", null)).hasMessageContaining("Absent.java is not there");
     }
+
+    @Test
+    void knows_the_types_of_outputs_also_from_the_cache_and_keeps_them_out_of_the_jar() throws IOException {
+        write("Sales.java", "public class Sales " + JOB + """
+                static final String TOTALS = "totals";
+                record Total(long n) {}
+                void write(dev.millrace.streams.kstream.KStream<String, Long> counts, String computed) {
+                    counts.mapValues(n -> new Total(n)).to(TOTALS);
+                    counts.to(computed);
+                }}""");
+
+        for (JobCode code : List.of(code("Sales.java", null), code("Sales.java", null))) {
+            assertThat(code.outputs()).containsOnlyKeys("totals");
+            assertThat(code.outputs().get("totals").arguments())
+                    .extracting(OutputType::name)
+                    .containsExactly("java.lang.String", "Sales$Total");
+            assertThat(files(code.artifacts().get(0))).allMatch(name -> name.endsWith(".class"));
+        }
+    }
 }

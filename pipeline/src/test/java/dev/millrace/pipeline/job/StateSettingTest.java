@@ -55,7 +55,7 @@ class StateSettingTest {
         var job = new JobConfig("shop", "shop", Shop.class.getName(), List.of(), 1, settings, Map.of(), 0);
         Map<String, String> config = job.toMap();
         JobInspection inspection = JobInspection.of(job, Shop.class.getClassLoader());
-        config.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.requiredFields()));
+        config.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.records()));
         return config;
     }
 
@@ -145,6 +145,7 @@ class StateSettingTest {
         assertThat(new JobConnector().checkTables(config(Map.of()), tables))
                 .singleElement()
                 .asString()
-                .startsWith("Order.country: the topic orders has no field 'country' (the nearest is 'county')");
+                .startsWith(
+                        "topic orders: Order.country: the topic has no field 'country' (it has ID, county; the nearest is 'county')");
     }
 }

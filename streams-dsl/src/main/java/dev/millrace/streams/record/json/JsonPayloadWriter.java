@@ -17,10 +17,15 @@ public final class JsonPayloadWriter {
 
     /** @param enveloped whether the schema is in Connect's envelope around each value, else in {@link #header} */
     public JsonPayloadWriter(Shape shape, boolean enveloped) {
-        String text = JsonText.textOf(ConnectSchema.describe(shape, false));
+        String text = schemaOf(shape);
         this.encoder = JsonWriters.of(shape, !enveloped);
         this.schema = text.getBytes(StandardCharsets.UTF_8);
         this.envelope = enveloped ? Envelopes.prefix(text) : null;
+    }
+
+    /** Returns the schema as Connect's envelope has it. */
+    public static String schemaOf(Shape shape) {
+        return JsonText.textOf(ConnectSchema.describe(shape, false));
     }
 
     public byte[] write(Object value) {

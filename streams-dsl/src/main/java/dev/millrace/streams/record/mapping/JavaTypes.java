@@ -202,14 +202,14 @@ public final class JavaTypes {
     private static Conversion toConstant(Class<?> type) {
         Map<String, Object> byName = constants(type);
         Map<String, List<Object>> byLetters = byName.values().stream()
-                .collect(Collectors.groupingBy(constant -> RecordMapping.lettersOf(((Enum<?>) constant).name())));
+                .collect(Collectors.groupingBy(constant -> FieldNames.lettersOf(((Enum<?>) constant).name())));
         return value -> {
             String text = toText(value);
             Object exact = byName.get(text);
             if (exact != null) {
                 return exact;
             }
-            List<Object> similar = byLetters.getOrDefault(RecordMapping.lettersOf(text), List.of());
+            List<Object> similar = byLetters.getOrDefault(FieldNames.lettersOf(text), List.of());
             if (similar.size() != 1 || !WORDS.matcher(text.strip()).matches()) {
                 throw new ValueException("names no constant");
             }

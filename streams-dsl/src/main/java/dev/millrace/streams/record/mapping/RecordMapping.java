@@ -1,6 +1,5 @@
 package dev.millrace.streams.record.mapping;
 
-import dev.millrace.rows.NearestName;
 import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.RecordClass;
 import dev.millrace.streams.record.UnfitValueException;
@@ -12,10 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Matches the components of a record class with the fields of a topic. A component takes the field of its own name, else the
- * only one whose name has the same letters and digits in any case.
- */
+/** The components of a record class, with their types and the {@linkplain FieldNames names of their fields}. */
 public final class RecordMapping {
 
     /** The index for a field that no component takes. */
@@ -24,19 +20,22 @@ public final class RecordMapping {
     private final RecordClass recordClass;
     private final Component[] components;
 
-    /** @param name the name of the component's field */
-    private record Component(String name, String letters, DeclaredType type, boolean mayBeAbsent) {}
+    private final FieldNames names;
+
+    private record Component(FieldNames.Name name, DeclaredType type) {}
 
     public RecordMapping(DeclaredType type) {
         this.recordClass = RecordClass.of(type.raw());
-        this.components = recordClass.components().stream()
-                .map(each -> new Component(
-                        fieldName(each),
-                        lettersOf(fieldName(each)),
-                        type.resolve(each.getGenericType()),
-                        mayBeAbsent(each)))
-                .toArray(Component[]::new);
-        if (Arrays.stream(components).map(Component::name).distinct().count() < components.length) {
+        this.components = new Component[recordClass.components().size()];
+        for (int index = 0; index < components.length; index++) {
+            RecordComponent each = recordClass.components().get(index);
+            components[index] = new Component(
+                    new FieldNames.Name(recordClass.nameOf(index), fieldName(each), mayBeAbsent(each)),
+                    type.resolve(each.getGenericType()));
+        }
+        this.names =
+                new FieldNames(Arrays.stream(components).map(Component::name).toList());
+        if (Arrays.stream(components).map(each -> each.name.field()).distinct().count() < components.length) {
             throw new UnfitValueException("two components of " + type + " name the same field: correct @JsonProperty");
         }
     }
@@ -50,6 +49,10 @@ public final class RecordMapping {
     }
 
     public String fieldName(int component) {
+        return name(component).field();
+    }
+
+    public FieldNames.Name name(int component) {
         return components[component].name;
     }
 
@@ -59,16 +62,7 @@ public final class RecordMapping {
 
     /** Returns the component that a field may belong to, or {@link #NONE}. */
     public int componentOf(String field) {
-        String letters = lettersOf(field);
-        int found = NONE;
-        for (int index = 0; index < components.length; index++) {
-            if (components[index].name.equals(field)) {
-                return index;
-            } else if (found == NONE && !letters.isEmpty() && components[index].letters.equals(letters)) {
-                found = index;
-            }
-        }
-        return found;
+        return names.componentOf(field);
     }
 
     /**
@@ -77,32 +71,13 @@ public final class RecordMapping {
      * @throws UnfitValueException if a component has no field, or several
      */
     public int[] match(List<String> fields) {
-        int[] matched = new int[fields.size()];
-        String[] taken = new String[components.length];
-        for (int index = 0; index < matched.length; index++) {
-            String field = fields.get(index);
-            int component = componentOf(field);
-            if (component == NONE || (!field.equals(fieldName(component)) && fields.contains(fieldName(component)))) {
-                matched[index] = NONE;
-            } else if (taken[component] == null) {
-                matched[index] = component;
-                taken[component] = field;
-            } else {
-                throw new UnfitValueException("the fields '" + taken[component] + "' and '" + field
-                                + "' both match: choose one with @JsonProperty")
-                        .at(recordClass.nameOf(component));
-            }
-        }
-        for (int component = 0; component < taken.length; component++) {
-            if (taken[component] == null && !mayBeAbsent(component)) {
-                throw lacking(component, fields);
-            }
-        }
-        return matched;
+        return names.match(fields, problem -> {
+            throw problem;
+        });
     }
 
     public boolean mayBeAbsent(int component) {
-        return components[component].mayBeAbsent;
+        return name(component).mayBeAbsent();
     }
 
     /** Creates a record from the values of its components. An absent one is null. */
@@ -118,27 +93,6 @@ public final class RecordMapping {
             }
         }
         return recordClass.create(values);
-    }
-
-    /** Returns the letters and digits of a name, in lower case. */
-    static String lettersOf(String name) {
-        var letters = new StringBuilder();
-        name.codePoints()
-                .filter(Character::isLetterOrDigit)
-                .map(Character::toLowerCase)
-                .forEach(letters::appendCodePoint);
-        return letters.toString();
-    }
-
-    private UnfitValueException lacking(int component, List<String> fields) {
-        String name = fieldName(component);
-        String present = fields.isEmpty()
-                ? "it has none"
-                : "it has " + String.join(", ", fields) + "; the nearest is '"
-                        + NearestName.among(name, fields).orElseThrow() + "'";
-        return new UnfitValueException("the topic has no field '" + name + "' (" + present
-                        + "): rename the component, name its field with @JsonProperty, or make it an Optional")
-                .at(recordClass.nameOf(component));
     }
 
     /** Finds the annotation by its name, since a job may bring its own Jackson. */
