@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.json.JsonPrimitive;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.IdentityHashMap;
@@ -47,13 +49,7 @@ final class SchemaWriter {
     }
 
     private void type(JsonGenerator json, Schema schema) throws IOException {
-        json.writeStringField(
-                "type",
-                switch (schema.type()) {
-                    case FLOAT32 -> "float";
-                    case FLOAT64 -> "double";
-                    default -> schema.type().getName();
-                });
+        json.writeStringField("type", JsonPrimitive.typeName(ConnectTypes.carrier(schema)));
         switch (schema.type()) {
             case ARRAY -> part(json, "items", schema.valueSchema());
             case MAP -> {

@@ -1,6 +1,7 @@
 package dev.millrace.rows.avro;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,12 +38,28 @@ public final class AvroTypes {
                 : branches;
     }
 
+    /** Returns the branches that are not null. */
+    public static List<Schema> members(List<Schema> branches) {
+        return branches.stream()
+                .filter(branch -> branch.getType() != Schema.Type.NULL)
+                .toList();
+    }
+
     /** Returns the first branch that is not null, or else the type itself. */
     public static Schema withoutNull(Schema type) {
-        return branches(type).stream()
-                .filter(branch -> branch.getType() != Schema.Type.NULL)
-                .findFirst()
-                .orElse(type);
+        return members(branches(type)).stream().findFirst().orElse(type);
+    }
+
+    /** Returns a new type for a carrier without parts. */
+    public static Schema create(ValueType carrier) {
+        return Schema.create(
+                switch (carrier) {
+                    case INT8, INT16, INT32 -> Schema.Type.INT;
+                    case INT64 -> Schema.Type.LONG;
+                    case FLOAT32 -> Schema.Type.FLOAT;
+                    case FLOAT64 -> Schema.Type.DOUBLE;
+                    default -> Schema.Type.valueOf(carrier.name());
+                });
     }
 
     /** Returns the position of null among branches, or -1. */
@@ -57,14 +74,23 @@ public final class AvroTypes {
 
     /** Returns whether a type is an array that stands for a map with other keys than text. */
     public static boolean isEntryList(Schema type) {
-        if (type.getType() != Schema.Type.ARRAY || type.getElementType().getType() != Schema.Type.RECORD) {
+        if (!hasEntries(type)) {
             return false;
         }
         Schema entry = type.getElementType();
         boolean hasEntryName = entry.getFullName().equals(Props.NAMESPACE + "." + Props.MAP_ENTRY)
                 && entry.getProp(Props.NAME) == null;
-        return (hasEntryName || Props.MAP_ENTRY.equals(entry.getProp(Props.INTERNAL_TYPE)))
-                && entry.getFields().stream().map(Schema.Field::name).toList().equals(List.of(Props.KEY, Props.VALUE));
+        return hasEntryName || Props.MAP_ENTRY.equals(entry.getProp(Props.INTERNAL_TYPE));
+    }
+
+    /** Returns whether a type is an array of records with a key and a value, whatever their name. */
+    public static boolean hasEntries(Schema type) {
+        return type.getType() == Schema.Type.ARRAY
+                && type.getElementType().getType() == Schema.Type.RECORD
+                && type.getElementType().getFields().stream()
+                        .map(Schema.Field::name)
+                        .toList()
+                        .equals(List.of(Props.KEY, Props.VALUE));
     }
 
     /** Returns a whole number among a decimal's properties. Some writers put it in quotes. */

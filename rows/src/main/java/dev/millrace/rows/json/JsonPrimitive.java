@@ -37,6 +37,15 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
     TIME,
     TIMESTAMP;
 
+    /** Returns the name that a carrier has in the schema of an envelope. */
+    public static String typeName(ValueType carrier) {
+        return switch (carrier) {
+            case FLOAT32 -> "float";
+            case FLOAT64 -> "double";
+            default -> carrier.name().toLowerCase(Locale.ROOT);
+        };
+    }
+
     /** Returns the primitive of a type that can be a carrier. */
     public static JsonPrimitive of(ValueType carrier) {
         return valueOf(carrier.name());

@@ -1,6 +1,8 @@
 package dev.millrace.rows.value;
 
 import dev.millrace.rows.ValueException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Checks that Java's text is valid Unicode. */
 public final class Unicode {
@@ -19,6 +21,16 @@ public final class Unicode {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i)) && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
                 return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether bytes are valid UTF-8. */
+    public static boolean isUtf8(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each < 0) {
+                return Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
             }
         }
         return true;

@@ -1,15 +1,13 @@
 package dev.millrace.console.schemas;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.rows.avro.Props;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Lists the fields of an Avro schema from its JSON. A type that is defined elsewhere is shown by its name. Stateless. */
 public final class SchemaFields {
-
-    /** The property in which Millrace's converter keeps a name that Avro forbids. */
-    public static final String NAME_PROPERTY = "millrace.name";
 
     private SchemaFields() {}
 
@@ -35,7 +33,7 @@ public final class SchemaFields {
             addWithin(type.path("values"), prefix, fields);
             for (JsonNode field : type.path("fields")) {
                 String path = prefix
-                        + field.path(NAME_PROPERTY).asText(field.path("name").asText());
+                        + field.path(Props.FIELD_NAME).asText(field.path("name").asText());
                 JsonNode own = field.path("type");
                 fields.add(new SchemaField(
                         path,

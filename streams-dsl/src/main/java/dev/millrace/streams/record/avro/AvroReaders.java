@@ -65,7 +65,7 @@ final class AvroReaders {
             return record(schema, new RecordMapping(type));
         } else if (raw != Object.class
                 && Containers.map(raw) != null
-                && (kind == Schema.Type.MAP || kind == Schema.Type.RECORD || isEntries(schema))) {
+                && (kind == Schema.Type.MAP || kind == Schema.Type.RECORD || AvroTypes.hasEntries(schema))) {
             return map(schema, type);
         } else if (kind == Schema.Type.ARRAY && Containers.collection(raw) != null) {
             return list(schema, type);
@@ -172,14 +172,5 @@ final class AvroReaders {
             }
             return map;
         });
-    }
-
-    private static boolean isEntries(Schema schema) {
-        return schema.getType() == Schema.Type.ARRAY
-                && schema.getElementType().getType() == Schema.Type.RECORD
-                && schema.getElementType().getFields().stream()
-                        .map(Schema.Field::name)
-                        .toList()
-                        .equals(List.of(Props.KEY, Props.VALUE));
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.streams.record.avro;
 
+import dev.millrace.rows.avro.AvroTypes;
 import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.avro.StandardType;
 import dev.millrace.rows.type.LogicalType;
@@ -71,14 +72,7 @@ final class AvroSchemas {
     }
 
     private static Schema scalar(Shape.Scalar scalar) {
-        Schema schema = Schema.create(
-                switch (scalar.carrier()) {
-                    case INT8, INT16, INT32 -> Schema.Type.INT;
-                    case INT64 -> Schema.Type.LONG;
-                    case FLOAT32 -> Schema.Type.FLOAT;
-                    case FLOAT64 -> Schema.Type.DOUBLE;
-                    default -> Schema.Type.valueOf(scalar.carrier().name());
-                });
+        Schema schema = AvroTypes.create(scalar.carrier());
         if (scalar.carrier() == ValueType.INT8 || scalar.carrier() == ValueType.INT16) {
             schema.addProp(Props.TYPE, scalar.carrier().name().toLowerCase(Locale.ROOT));
         }

@@ -1,6 +1,7 @@
 package dev.millrace.streams.record.json;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.json.JsonPrimitive;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Conversion;
 import dev.millrace.streams.record.DeclaredType;
@@ -9,7 +10,6 @@ import dev.millrace.streams.record.mapping.Shape;
 import dev.millrace.streams.record.mapping.Shapes;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -63,13 +63,7 @@ record ConnectSchema(Map<?, ?> json) {
     static Map<String, Object> describe(Shape shape, boolean optional) {
         var schema = new LinkedHashMap<String, Object>();
         if (shape instanceof Shape.Scalar scalar) {
-            schema.put(
-                    "type",
-                    switch (scalar.carrier()) {
-                        case FLOAT32 -> "float";
-                        case FLOAT64 -> "double";
-                        default -> scalar.carrier().name().toLowerCase(Locale.ROOT);
-                    });
+            schema.put("type", JsonPrimitive.typeName(scalar.carrier()));
             LogicalType logical = scalar.logical();
             if (logical != null) {
                 schema.put("name", logical.schemaName());

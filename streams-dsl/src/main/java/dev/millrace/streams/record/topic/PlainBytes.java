@@ -1,5 +1,6 @@
 package dev.millrace.streams.record.topic;
 
+import dev.millrace.rows.value.Unicode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -30,7 +31,7 @@ final class PlainBytes {
         if (type == byte[].class) {
             return bytes;
         } else if (type == String.class && !isKey) {
-            return utf8(bytes);
+            return Unicode.isUtf8(bytes) ? new String(bytes, StandardCharsets.UTF_8) : bytes;
         } else if (type == Boolean.class && bytes.length == 1) {
             return (int) bytes[0];
         } else if (bytes.length == Long.BYTES) {
@@ -41,10 +42,5 @@ final class PlainBytes {
             return (int) number.getShort();
         }
         return bytes;
-    }
-
-    private static Object utf8(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? text : bytes;
     }
 }

@@ -190,9 +190,7 @@ final class Readers {
 
     /** Compiles a union whose records have only the {@code used} branches. */
     private Decoding union(List<Schema> branches, List<Schema> used, boolean flattens) throws ValueException {
-        List<Schema> members = used.stream()
-                .filter(branch -> branch.getType() != Schema.Type.NULL)
-                .toList();
+        List<Schema> members = AvroTypes.members(used);
         boolean isOptional = members.size() < used.size();
         if (members.size() > 1 || (members.size() == 1 && !isOptional && !flattens)) {
             return unionStruct(branches, members, isOptional);

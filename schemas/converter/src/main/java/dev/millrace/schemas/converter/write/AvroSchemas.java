@@ -2,18 +2,14 @@ package dev.millrace.schemas.converter.write;
 
 import static dev.millrace.schemas.converter.type.ConnectSchemas.parameters;
 import static org.apache.avro.Schema.Type.ARRAY;
-import static org.apache.avro.Schema.Type.BOOLEAN;
 import static org.apache.avro.Schema.Type.BYTES;
-import static org.apache.avro.Schema.Type.DOUBLE;
-import static org.apache.avro.Schema.Type.FLOAT;
-import static org.apache.avro.Schema.Type.INT;
-import static org.apache.avro.Schema.Type.LONG;
 import static org.apache.avro.Schema.Type.NULL;
 import static org.apache.avro.Schema.Type.STRING;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.AvroTypes;
 import dev.millrace.rows.avro.Props;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.value.Unicode;
 import dev.millrace.schemas.converter.type.Anything;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
@@ -94,15 +90,9 @@ public final class AvroSchemas {
         }
         org.apache.avro.Schema type =
                 switch (schema.type()) {
-                    case BOOLEAN -> org.apache.avro.Schema.create(BOOLEAN);
-                    case INT8, INT16, INT32 -> org.apache.avro.Schema.create(INT);
-                    case INT64 -> org.apache.avro.Schema.create(LONG);
-                    case FLOAT32 -> org.apache.avro.Schema.create(FLOAT);
-                    case FLOAT64 -> org.apache.avro.Schema.create(DOUBLE);
-                    case STRING -> org.apache.avro.Schema.create(STRING);
-                    case BYTES -> org.apache.avro.Schema.create(BYTES);
                     case ARRAY -> org.apache.avro.Schema.createArray(type(schema.valueSchema(), namespace));
-                    default -> map(schema, namespace);
+                    case MAP -> map(schema, namespace);
+                    default -> AvroTypes.create(ConnectTypes.carrier(schema));
                 };
         return annotations.add(schema, type, false);
     }

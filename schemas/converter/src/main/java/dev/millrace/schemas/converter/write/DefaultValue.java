@@ -3,13 +3,17 @@ package dev.millrace.schemas.converter.write;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroDecoder;
+import dev.millrace.rows.avro.AvroDecoders;
+import dev.millrace.rows.avro.AvroPrimitive;
+import dev.millrace.rows.avro.AvroScalar;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +47,13 @@ final class DefaultValue {
     private Object decode(Schema type, BinaryInput in) throws ValueException {
         return switch (type.getType()) {
             case NULL -> JsonProperties.NULL_VALUE;
-            case BOOLEAN -> Boolean.valueOf(in.readBoolean());
-            case INT -> Integer.valueOf(in.readInt());
-            case LONG -> Long.valueOf(in.readLong());
+            case BOOLEAN, INT, LONG, STRING, ENUM -> read(AvroScalar.plain(type).decoder(), in);
             case FLOAT -> finite(in.readFloat());
             case DOUBLE -> finite(in.readDouble());
-            case STRING -> in.readString();
+
             case BYTES -> new String(in.readBytes(), ISO_8859_1);
             case FIXED -> new String(in.readFixed(type.getFixedSize()), ISO_8859_1);
-            case ENUM -> type.getEnumSymbols().get(in.readInt());
+
             case UNION -> {
                 int index = in.readInt();
                 isValidJson &= index == 0;
@@ -64,21 +66,17 @@ final class DefaultValue {
                 }
                 yield fields;
             }
-            case ARRAY -> {
-                List<Object> list = new ArrayList<>();
-                for (int left = in.readBlockCount(); left > 0; left = left > 1 ? left - 1 : in.readBlockCount()) {
-                    list.add(decode(type.getElementType(), in));
-                }
-                yield list;
-            }
-            case MAP -> {
-                Map<String, Object> map = new LinkedHashMap<>();
-                for (int left = in.readBlockCount(); left > 0; left = left > 1 ? left - 1 : in.readBlockCount()) {
-                    map.put(in.readString(), decode(type.getValueType(), in));
-                }
-                yield map;
-            }
+            case ARRAY -> read(AvroDecoders.list(item -> decode(type.getElementType(), item), ArrayList::new), in);
+            case MAP ->
+                read(
+                        AvroDecoders.map(
+                                AvroPrimitive.STRING, value -> decode(type.getValueType(), value), LinkedHashMap::new),
+                        in);
         };
+    }
+
+    private static Object read(AvroDecoder decoder, BinaryInput in) throws ValueException {
+        return Objects.requireNonNull(decoder.read(in));
     }
 
     private Number finite(Number number) {

@@ -171,8 +171,7 @@ final class Writers {
     /** Compiles a union of which only the {@code used} branches may be written. */
     private AvroEncoder union(Schema schema, List<org.apache.avro.Schema> branches, List<org.apache.avro.Schema> used)
             throws ValueException {
-        List<org.apache.avro.Schema> members =
-                used.stream().filter(branch -> branch.getType() != NULL).toList();
+        List<org.apache.avro.Schema> members = AvroTypes.members(used);
         int nullIndex = members.size() < used.size() ? AvroTypes.nullIndex(branches) : -1;
         if (members.isEmpty()) {
             return nullOr(nullIndex, 0, AvroPrimitive.NULL);

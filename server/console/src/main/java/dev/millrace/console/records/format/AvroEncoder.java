@@ -1,7 +1,7 @@
 package dev.millrace.console.records.format;
 
-import dev.millrace.console.schemas.SchemaFields;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.avro.AvroTypes;
 import dev.millrace.rows.value.JsonReader;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.TopicSchemas;
@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -64,7 +63,7 @@ final class AvroEncoder {
             filled.replaceAll((key, item) -> withDefaults(type.getValueType(), item));
         } else if (type.getType() == Schema.Type.RECORD) {
             for (Schema.Field field : type.getFields()) {
-                String name = Objects.requireNonNullElse(field.getProp(SchemaFields.NAME_PROPERTY), field.name());
+                String name = AvroTypes.connectName(field);
                 if (given.containsKey(name)) {
                     requireBranch(name, field.schema(), given.get(name));
                     filled.put(name, withDefaults(field.schema(), given.get(name)));
@@ -115,7 +114,6 @@ final class AvroEncoder {
     }
 
     private static List<Schema> branches(Schema type) {
-        return (type.isUnion() ? type.getTypes() : List.of(type))
-                .stream().filter(branch -> branch.getType() != Schema.Type.NULL).toList();
+        return AvroTypes.members(AvroTypes.branches(type));
     }
 }

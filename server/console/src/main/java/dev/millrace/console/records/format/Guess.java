@@ -1,10 +1,8 @@
 package dev.millrace.console.records.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.millrace.rows.value.Unicode;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** Guesses the format of bytes that name no schema. Stateless. */
 final class Guess {
@@ -44,15 +42,6 @@ final class Guess {
                         || (bytes[first] == '"' && bytes[last] == '"'));
     }
 
-    static boolean isUtf8(byte[] bytes) {
-        for (byte each : bytes) {
-            if (each < 0) {
-                return Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes);
-            }
-        }
-        return true;
-    }
-
     /** Text may have a few control characters, unless it has the size of a number. */
     private static boolean isText(byte[] bytes) {
         int controls = 0;
@@ -64,7 +53,7 @@ final class Guess {
         }
         boolean sizeOfNumber =
                 bytes.length == Short.BYTES || bytes.length == Integer.BYTES || bytes.length == Long.BYTES;
-        return controls <= (sizeOfNumber ? 0 : bytes.length / 4) && isUtf8(bytes);
+        return controls <= (sizeOfNumber ? 0 : bytes.length / 4) && Unicode.isUtf8(bytes);
     }
 
     private static boolean isBlank(byte character) {

@@ -1,12 +1,13 @@
 package dev.millrace.console.records.format;
 
+import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.schemas.client.WireFormat;
 import java.util.Locale;
 
 /** The parts of a record that may have a schema. */
 enum Part {
-    KEY(WireFormat.KEY_HEADER, "__key_schema"),
-    VALUE(WireFormat.VALUE_HEADER, "__value_schema");
+    KEY(WireFormat.KEY_HEADER, SchemaHeader.name(true)),
+    VALUE(WireFormat.VALUE_HEADER, SchemaHeader.name(false));
 
     /** The header that names a schema of the registry, in place of a prefix. */
     final String idHeader;

@@ -19,7 +19,7 @@ final class Scalars {
         if (format.isNumber() && bytes.length != format.width()) {
             throw new ValueException("has " + bytes.length + " bytes, and " + format + " has " + format.width());
         }
-        if (format == Format.TEXT && !Guess.isUtf8(bytes)) {
+        if (format == Format.TEXT && !Unicode.isUtf8(bytes)) {
             throw new ValueException("is not UTF-8");
         }
         return switch (format) {
