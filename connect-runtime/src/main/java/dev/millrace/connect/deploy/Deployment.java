@@ -1,7 +1,9 @@
 package dev.millrace.connect.deploy;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,30 @@ public record Deployment(
 
     /** The annotation that lists connectors, one a line. Those without an owner are shown together, under the annotations' name. */
     public static final String MEMBERS = "members";
+
+    /** The annotation with a line {@code ORIGIN CONNECTOR} for each connector that the client has made from another declaration. */
+    public static final String ORIGINS = "origins";
+
+    /** Returns the {@link #ORIGINS} by connector. */
+    public static Map<String, String> origins(Map<String, String> annotations) {
+        return annotations
+                .getOrDefault(ORIGINS, "")
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .collect(Collectors.toMap(words -> words[1], words -> words[0], (first, second) -> first));
+    }
+
+    /** Returns the origins of the present connectors of deployments. */
+    public static Map<String, String> origins(List<Deployment> deployments) {
+        Map<String, String> all = new HashMap<>();
+        for (Deployment deployment : deployments) {
+            Map<String, String> own = new HashMap<>(origins(deployment.annotations));
+            own.keySet().retainAll(deployment.claims.keySet());
+            all.putAll(own);
+        }
+        return all;
+    }
 
     /** Leaves out the annotations, which contain passwords. */
     @Override

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
 
     private static final int CAUSES_MAX = 32;
-    private static final int KEY_LENGTH_MAX = 100;
 
     /** The start of a message that an exception has taken from its cause. */
     private static final Pattern CLASS_NAME = Pattern.compile("^(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error): ");
@@ -114,13 +113,12 @@ public final class Failures {
             return "from " + offset;
         }
         return "from " + (isEmpty(record.sourcePartition()) ? "the source" : record.sourcePartition())
-                + (offset.isEmpty() ? "" : " at " + offset);
+                + (offset.isEmpty() ? "" : " at " + offset) + key(record);
     }
 
     /** Some offsets don't tell one record from another. */
     private static String key(SourceRecord record) {
-        String key = String.valueOf(record.key());
-        return record.key() == null ? "" : " with the key " + key.substring(0, Math.min(key.length(), KEY_LENGTH_MAX));
+        return RowName.hasKey(record) ? " with " + RowName.of(record) : "";
     }
 
     private static boolean isEmpty(@Nullable Map<String, ?> position) {
@@ -161,7 +159,7 @@ public final class Failures {
                 Locale.ROOT,
                 "the record %s has %d bytes, more than %s, or set such records aside with errors.tolerance=all and"
                         + " errors.deadletterqueue.topic.name",
-                origin(record) + key(record),
+                origin(record),
                 bytes,
                 limit);
     }

@@ -3,6 +3,7 @@ package dev.millrace.pipeline.graph;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -59,7 +60,14 @@ public record Account(
     }
 
     public Account withWarnings(List<String> more) {
-        List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
+        return with(Stream.concat(warnings.stream(), more.stream()).toList());
+    }
+
+    public Account worded(UnaryOperator<String> words) {
+        return with(warnings.stream().map(words).toList());
+    }
+
+    private Account with(List<String> all) {
         return new Account(name, kind, read, written, filtered, setAside, all, late, unmatched);
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.graph;
 
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -31,12 +32,9 @@ public record Graph(String name, List<Part> parts, Pipeline.Errors errors) {
         return part(connector).map(Part::name).orElse(connector);
     }
 
-    /** Returns a connector's message in the words of the file. */
-    String worded(String connector, String message) {
-        return part(connector)
-                .filter(Part::isShortForm)
-                .map(part -> ShortFormWords.of(part.kind(), message))
-                .orElse(message);
+    /** Returns the words of the file for a connector's messages. */
+    public ShortFormWords words(String connector) {
+        return new ShortFormWords(connector, part(connector).map(Part::origin).orElse(null), Map.of());
     }
 
     public Optional<Part> part(String connector) {

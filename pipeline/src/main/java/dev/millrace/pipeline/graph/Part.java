@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name its name in the pipeline's file
  * @param input null for a source
  * @param topics null for a connector, and for a job whose classes are not at hand
- * @param isShortForm whether the file has it among its sources or sinks
+ * @param origin its key in the short form, such as {@code sinks.report}; null for any other part
  */
 public record Part(
         String connector,
@@ -20,7 +20,7 @@ public record Part(
         Map<String, String> config,
         @Nullable Subscriber input,
         @Nullable JobTopics topics,
-        boolean isShortForm) {
+        @Nullable String origin) {
 
     public Part(
             String connector,
@@ -28,7 +28,7 @@ public record Part(
             Map<String, String> config,
             @Nullable Subscriber input,
             @Nullable JobTopics topics) {
-        this(connector, name, config, input, topics, false);
+        this(connector, name, config, input, topics, null);
     }
 
     public static Part of(DeclaredConnector declared) {
@@ -40,7 +40,13 @@ public record Part(
                 config,
                 isSink(config) ? Subscriber.ofSink(declared.label(), config) : null,
                 null,
-                !declared.keys().isEmpty());
+                originOf(declared));
+    }
+
+    /** Returns a connector's {@link #origin}. */
+    public static @Nullable String originOf(DeclaredConnector declared) {
+        String key = declared.keys().get(ConnectorDefinition.CONNECTOR_CLASS);
+        return key == null ? null : key.substring(0, key.indexOf('.') + 1) + declared.label();
     }
 
     /** Returns whether a connector's config has topics to read. */

@@ -7,7 +7,6 @@ import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import dev.millrace.pipeline.PipelineException;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -17,37 +16,47 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the figures of a pipeline's parts on one worker. */
 public record Progress(Graph graph, WorkerProgress worker) {
 
-    /**
-     * Checks for failures.
-     *
-     * @throws PipelineException when a connector or job has failed
-     */
-    public void requireNoFailure() {
-        worker.connectors()
-                .forEach(part -> requireNoFailure(
-                        "connector " + graph.name(part.name()), part.name(), part.state(), part.error()));
-        worker.sources()
-                .forEach(task -> requireNoFailure(title(task.id()), task.id().connector(), task.state(), task.error()));
-        worker.sinks()
-                .forEach(task -> requireNoFailure(title(task.id()), task.id().connector(), task.state(), task.error()));
-        worker.jobs()
-                .forEach(task -> requireNoFailure(
-                        "job " + graph.name(task.id().connector()), task.id().connector(), task.state(), task.error()));
+    /** A failed connector, task or job, with the worker's message. */
+    public record Failure(String title, String connector, String error) {}
+
+    public Optional<Failure> failure() {
+        return Stream.of(
+                        worker.connectors().stream()
+                                .flatMap(part -> failure(
+                                        "connector " + graph.name(part.name()),
+                                        part.name(),
+                                        part.state(),
+                                        part.error())),
+                        worker.sources().stream()
+                                .flatMap(task ->
+                                        failure(title(task.id()), task.id().connector(), task.state(), task.error())),
+                        worker.sinks().stream()
+                                .flatMap(task ->
+                                        failure(title(task.id()), task.id().connector(), task.state(), task.error())),
+                        worker.jobs().stream()
+                                .flatMap(task -> failure(
+                                        "job " + graph.name(task.id().connector()),
+                                        task.id().connector(),
+                                        task.state(),
+                                        task.error())))
+                .flatMap(failures -> failures)
+                .findFirst();
+    }
+
+    private static Stream<Failure> failure(String title, String connector, RunState state, @Nullable String error) {
+        return state == RunState.FAILED
+                ? Stream.of(new Failure(title, connector, String.valueOf(error)))
+                : Stream.empty();
     }
 
     private String title(TaskId task) {
         return "task " + graph.name(task.connector()) + "-" + task.task();
-    }
-
-    private void requireNoFailure(String part, String connector, RunState state, @Nullable String error) {
-        if (state == RunState.FAILED) {
-            throw new PipelineException(part + " failed: " + graph.worded(connector, String.valueOf(error)));
-        }
     }
 
     /** Returns whether just these connectors have started, and the sources among them have no more records. */
@@ -132,7 +141,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 counts.filtered(),
                 counts.setAside() + letters,
                 connector.warnings().stream()
-                        .map(warning -> graph.worded(connector.name(), warning))
+                        .map(graph.words(connector.name())::apply)
                         .toList());
     }
 
@@ -154,10 +163,14 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 .forEach(connector -> errors.put(graph.name(connector.name()), "see the log"));
         worker.sources().stream()
                 .filter(task -> task.failed() > 0)
-                .forEach(task -> errors.put(graph.name(task.id().connector()), String.valueOf(task.error())));
+                .forEach(task -> errors.put(
+                        graph.name(task.id().connector()),
+                        graph.words(task.id().connector()).apply(String.valueOf(task.error()))));
         worker.sinks().stream()
                 .filter(task -> task.failed() > 0)
-                .forEach(task -> errors.put(graph.name(task.id().connector()), String.valueOf(task.error())));
+                .forEach(task -> errors.put(
+                        graph.name(task.id().connector()),
+                        graph.words(task.id().connector()).apply(String.valueOf(task.error()))));
         return errors;
     }
 
@@ -167,7 +180,9 @@ public record Progress(Graph graph, WorkerProgress worker) {
         for (WorkerProgress.Connector connector : worker.connectors()) {
             Trouble trouble = connector.trouble();
             if (trouble != null) {
-                troubles.put(graph.name(connector.name()), trouble);
+                troubles.put(
+                        graph.name(connector.name()),
+                        trouble.withCause(graph.words(connector.name()).apply(trouble.cause())));
             }
         }
         return troubles;

@@ -1,11 +1,14 @@
 package dev.millrace.pipeline.report;
 
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,11 +41,12 @@ public final class DeadLetters {
      */
     public record Count(String topic, long records, Map<String, Long> reasons) {}
 
-    public List<Count> count(List<String> topics) {
+    public List<Count> count(Graph graph) {
         List<Count> counts = new ArrayList<>();
-        for (String topic : topics) {
+        for (String topic : graph.errors().deadLetterTopics()) {
             List<PartitionInfo> partitions = reader.partitionsFor(topic);
             counts.add(count(
+                    graph,
                     topic,
                     partitions.stream()
                             .map(p -> new TopicPartition(topic, p.partition()))
@@ -51,7 +55,7 @@ public final class DeadLetters {
         return counts;
     }
 
-    private Count count(String topic, List<TopicPartition> partitions) {
+    private Count count(Graph graph, String topic, List<TopicPartition> partitions) {
         reader.assign(partitions);
         reader.seekToBeginning(partitions);
         Map<TopicPartition, Long> ends = reader.endOffsets(partitions);
@@ -60,15 +64,20 @@ public final class DeadLetters {
         while (partitions.stream().anyMatch(p -> reader.position(p) < Objects.requireNonNull(ends.get(p)))) {
             for (ConsumerRecord<byte[], byte[]> letter : reader.poll(Duration.ofMillis(500))) {
                 records++;
-                for (String name : REASON_HEADERS) {
-                    Header reason = letter.headers().lastHeader(name);
-                    if (reason != null && reason.value() != null) {
-                        reasons.merge(new String(reason.value(), StandardCharsets.UTF_8), 1L, Long::sum);
-                        break;
-                    }
-                }
+                ShortFormWords words = graph.words(
+                        header(letter, "__connect.errors.connector.name").orElse(""));
+                REASON_HEADERS.stream()
+                        .flatMap(name -> header(letter, name).stream())
+                        .findFirst()
+                        .ifPresent(reason -> reasons.merge(words.ofAnyRow(reason), 1L, Long::sum));
             }
         }
         return new Count(topic, records, reasons);
+    }
+
+    private static Optional<String> header(ConsumerRecord<byte[], byte[]> letter, String name) {
+        return Optional.ofNullable(letter.headers().lastHeader(name))
+                .map(Header::value)
+                .map(value -> new String(value, StandardCharsets.UTF_8));
     }
 }

@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.answer;
 
-import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,8 @@ public final class WithoutMessages {
     private static final Pattern EXCEPTION = Pattern.compile(
             "(?:\\A|\\sCaused by: )((?:[a-z][a-z0-9_]*+\\.){1,16}+[A-Z][\\w$]{0,80}(?:Exception|Error))(?=:|\\s|\\z)");
 
+    private static final Messages HIDING = new Messages(WithoutMessages::text);
+
     private WithoutMessages() {}
 
     /** Returns the class of the innermost exception, if the text names one, and the reason for the rest. */
@@ -28,7 +29,7 @@ public final class WithoutMessages {
     }
 
     public static @Nullable String textOrNull(@Nullable String error) {
-        return error == null || error.isEmpty() ? error : text(error);
+        return HIDING.textOrNull(error);
     }
 
     public static List<String> texts(List<String> warnings) {
@@ -36,65 +37,14 @@ public final class WithoutMessages {
     }
 
     public static ConnectorStatus of(ConnectorStatus status) {
-        ConnectorStatus.Connector own = status.connector();
-        return new ConnectorStatus(
-                status.name(),
-                new ConnectorStatus.Connector(own.state(), own.workerId(), textOrNull(own.trace()), own.version()),
-                status.tasks().stream().map(WithoutMessages::of).toList(),
-                status.type());
+        return HIDING.of(status);
     }
 
     public static ConnectorStatus.Task of(ConnectorStatus.Task task) {
-        return new ConnectorStatus.Task(
-                task.id(), task.state(), task.workerId(), textOrNull(task.trace()), task.version());
+        return HIDING.of(task);
     }
 
     public static StatusDetails of(StatusDetails details) {
-        return new StatusDetails(
-                details.name(),
-                details.type(),
-                details.current(),
-                of(details.connector()),
-                details.tasks().stream().map(WithoutMessages::of).toList(),
-                details.lag(),
-                of(details.trouble()));
-    }
-
-    /** The cause of a stall is the worker's own words. */
-    public static @Nullable Trouble of(@Nullable Trouble trouble) {
-        return trouble == null || trouble.state() == Trouble.State.STALLED
-                ? trouble
-                : trouble.withCause(text(trouble.cause()));
-    }
-
-    private static StatusDetails.Part of(StatusDetails.Part part) {
-        return new StatusDetails.Part(
-                part.id(), part.state(), part.workerId(), part.msSinceProgress(), of(part.activity()));
-    }
-
-    private static Activity of(Activity activity) {
-        Activity.Flow flow = activity.flow();
-        return new Activity(
-                activity.state(),
-                activity.configOffset(),
-                new Activity.Flow(
-                        flow.records(),
-                        flow.recordsPerSecond(),
-                        flow.failedRecords(),
-                        flow.lag(),
-                        flow.lastProgressAt(),
-                        textOrNull(flow.lastError())),
-                activity.restarts(),
-                activity.nextRestartAt(),
-                activity.blockedSince(),
-                activity.failures().stream()
-                        .map(failure -> new Activity.Failure(failure.at(), failure.workerId(), text(failure.error())))
-                        .toList(),
-                texts(activity.warnings()),
-                activity.warnedAt(),
-                of(activity.trouble()),
-                activity.waitsFor(),
-                activity.caughtUpRevision(),
-                activity.job());
+        return HIDING.of(details);
     }
 }

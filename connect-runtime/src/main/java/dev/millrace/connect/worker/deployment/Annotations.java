@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Keeps text with a deployment that workers don't interpret. Its secrets are stored as those of a config are, and no route
- * returns it. Any thread.
+ * Keeps text with a deployment that workers don't interpret. Its secrets are stored as those of a config are, and routes return
+ * only the origins. Any thread.
  */
 public record Annotations(ConnectWorker worker) {
 
@@ -46,35 +46,38 @@ public record Annotations(ConnectWorker worker) {
     /** Returns the deployments that have connectors, and then the other connectors, if there are any. */
     public List<Deployment> deployments() {
         try (var store = new InventoryStore(worker, true)) {
-            Inventory inventory = store.inventory();
-            Map<String, ConnectCluster.Owner> owners = inventory.owners();
-            Map<String, List<String>> claims = inventory.claims();
-            Deployment local = worker.worker().localDeployment();
-            Set<String> localParts = local == null ? Set.of() : local.claims().keySet();
-            Map<String, Map<String, List<String>>> owned = new TreeMap<>();
-            Map<String, List<String>> unowned = new HashMap<>();
-            for (String connector : inventory.connectors().keySet()) {
-                if (!localParts.contains(connector)) {
-                    ConnectCluster.Owner owner = owners.get(connector);
-                    (owner == null ? unowned : owned.computeIfAbsent(owner.deployment(), name -> new HashMap<>()))
-                            .put(connector, claims.getOrDefault(connector, List.of()));
-                }
-            }
-            List<Deployment> all = new ArrayList<>(local == null ? List.of() : List.of(local));
-            owned.forEach((name, parts) -> all.add(new Deployment(name, false, parts, read(inventory, name))));
-            for (String name : inventory.history().annotated()) {
-                Map<String, List<String>> members =
-                        owned.containsKey(name) ? Map.of() : membersOf(inventory, name, unowned);
-                if (!members.isEmpty()) {
-                    all.add(new Deployment(name, true, members, read(inventory, name)));
-                    unowned.keySet().removeAll(members.keySet());
-                }
-            }
-            if (!unowned.isEmpty()) {
-                all.add(new Deployment(null, false, unowned, Map.of()));
-            }
-            return all;
+            return deployments(store.inventory());
         }
+    }
+
+    List<Deployment> deployments(Inventory inventory) {
+        Map<String, ConnectCluster.Owner> owners = inventory.owners();
+        Map<String, List<String>> claims = inventory.claims();
+        Deployment local = worker.worker().localDeployment();
+        Set<String> localParts = local == null ? Set.of() : local.claims().keySet();
+        Map<String, Map<String, List<String>>> owned = new TreeMap<>();
+        Map<String, List<String>> unowned = new HashMap<>();
+        for (String connector : inventory.connectors().keySet()) {
+            if (!localParts.contains(connector)) {
+                ConnectCluster.Owner owner = owners.get(connector);
+                (owner == null ? unowned : owned.computeIfAbsent(owner.deployment(), name -> new HashMap<>()))
+                        .put(connector, claims.getOrDefault(connector, List.of()));
+            }
+        }
+        List<Deployment> all = new ArrayList<>(local == null ? List.of() : List.of(local));
+        owned.forEach((name, parts) -> all.add(new Deployment(name, false, parts, read(inventory, name))));
+        for (String name : inventory.history().annotated()) {
+            Map<String, List<String>> members =
+                    owned.containsKey(name) ? Map.of() : membersOf(inventory, name, unowned);
+            if (!members.isEmpty()) {
+                all.add(new Deployment(name, true, members, read(inventory, name)));
+                unowned.keySet().removeAll(members.keySet());
+            }
+        }
+        if (!unowned.isEmpty()) {
+            all.add(new Deployment(null, false, unowned, Map.of()));
+        }
+        return all;
     }
 
     private static Map<String, List<String>> membersOf(

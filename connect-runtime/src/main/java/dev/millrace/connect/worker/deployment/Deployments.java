@@ -120,10 +120,13 @@ public final class Deployments {
     public Map<String, ConnectorSummary> connectors() {
         Inventory inventory = inventory();
         Map<String, ConnectCluster.Owner> owners = inventory.owners();
+        Map<String, String> origins = Deployment.origins(new Annotations(worker).deployments(inventory));
         Map<String, ConnectorSummary> all = new TreeMap<>();
         inventory.connectors().forEach((name, plan) -> {
             ConnectCluster.Owner owner = owners.get(name);
-            all.put(name, new ConnectorSummary(plan.target(), owner == null ? null : owner.deployment()));
+            all.put(
+                    name,
+                    new ConnectorSummary(plan.target(), owner == null ? null : owner.deployment(), origins.get(name)));
         });
         return all;
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.preview;
 
+import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicScan;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -18,7 +20,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.connect.errors.ConnectException;
 
-/** Reads the first committed records of a sink's topics, outside its consumer group. */
+/** Reads committed records of a sink's topics, outside its consumer group. */
 final class SinkSample {
 
     private SinkSample() {}
@@ -29,9 +31,7 @@ final class SinkSample {
             Predicate<String> hasSecrets,
             int count,
             Duration timeout) {
-        Map<String, Object> settings =
-                worker.consumerSettings(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
-        settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        Map<String, Object> settings = settings(worker, config);
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         try (var reader = RecordClients.reader(settings)) {
             List<TopicPartition> partitions = partitions(reader.listTopics(timeout), config);
@@ -54,22 +54,50 @@ final class SinkSample {
         return records;
     }
 
+    /** Returns the record at a position. A message may quote any text, so a topic that the sink does not read has none. */
+    static Optional<ConsumerRecord<byte[], byte[]>> at(
+            WorkerConfig worker, Map<String, String> config, RecordPosition position, Duration timeout) {
+        if (!subscription(config).test(position.partition().topic())) {
+            return Optional.empty();
+        }
+        try (var reader = RecordClients.reader(settings(worker, config))) {
+            reader.assign(List.of(position.partition()));
+            reader.seek(position.partition(), position.offset());
+            return reader.poll(timeout).records(position.partition()).stream()
+                    .findFirst()
+                    .filter(record -> record.offset() == position.offset());
+        }
+    }
+
+    private static Map<String, Object> settings(WorkerConfig worker, Map<String, String> config) {
+        Map<String, Object> settings =
+                worker.consumerSettings(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
+        settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        return settings;
+    }
+
     private static List<TopicPartition> partitions(
             Map<String, List<PartitionInfo>> topics, Map<String, String> config) {
-        List<String> names = ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS));
-        Pattern pattern = Pattern.compile(
-                config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim());
+        Predicate<String> isRead = subscription(config);
         List<TopicPartition> partitions = topics.values().stream()
                 .flatMap(List::stream)
-                .filter(partition -> names.contains(partition.topic())
-                        || (!Topic.isInternal(partition.topic())
-                                && pattern.matcher(partition.topic()).matches()))
+                .filter(partition -> isRead.test(partition.topic()))
                 .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                 .toList();
         if (partitions.isEmpty()) {
-            throw new ConnectException(
-                    "no topic matches '" + String.join(",", names) + pattern + "': check topics or topics.regex");
+            throw new ConnectException("no topic matches '"
+                    + config.getOrDefault(ConnectorDefinition.TOPICS, "").trim()
+                    + config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim()
+                    + "': check topics or topics.regex");
         }
         return partitions;
+    }
+
+    private static Predicate<String> subscription(Map<String, String> config) {
+        List<String> names = ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS));
+        Pattern pattern = Pattern.compile(
+                config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim());
+        return topic -> names.contains(topic)
+                || (!Topic.isInternal(topic) && pattern.matcher(topic).matches());
     }
 }

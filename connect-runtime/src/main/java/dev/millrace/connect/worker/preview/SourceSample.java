@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
@@ -53,6 +55,7 @@ final class SourceSample {
     private final Queue<SourceRecord> records = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
     private volatile boolean started;
+    private volatile boolean atEnd;
     private volatile List<String> topics = List.of();
 
     /** Whether the source has shown that it has no records. A source that waits for its system has none either. */
@@ -70,8 +73,24 @@ final class SourceSample {
         }
     }
 
+    /** Returns whether a source reads files, and leaves them in place. */
+    static boolean keepsFiles(Plugin plugin, Map<String, String> config) {
+        return FILE_SOURCES.matcher(plugin.className()).matches()
+                && FILE_WRITES.stream().noneMatch(config::containsKey);
+    }
+
+    /** Returns the one record that passes a test, if a finite sample reaches the source's end in time. */
+    Optional<SourceRecord> only(Predicate<SourceRecord> wanted, Duration timeout) {
+        take(wanted, timeout);
+        return atEnd && records.size() == 1 ? records.stream().findFirst() : Optional.empty();
+    }
+
     Sample take(Duration timeout) {
-        Thread thread = new Thread(this::run, "preview");
+        return take(record -> true, timeout);
+    }
+
+    private Sample take(Predicate<SourceRecord> wanted, Duration timeout) {
+        Thread thread = new Thread(() -> run(wanted), "preview");
         thread.setDaemon(true);
         thread.start();
         try {
@@ -103,7 +122,7 @@ final class SourceSample {
                         : topics);
     }
 
-    private void run() {
+    private void run(Predicate<SourceRecord> wanted) {
         List<AutoCloseable> held = new ArrayList<>();
         try {
             Metrics metrics = new Metrics();
@@ -117,10 +136,11 @@ final class SourceSample {
                         .flatMap(names -> ConnectorDefinition.list(names.toString()).stream())
                         .toList();
                 if (polled != null && !polled.isEmpty()) {
-                    records.addAll(polled);
+                    polled.stream().filter(wanted).forEach(records::add);
                     lastRecordNs = System.nanoTime();
                 } else if (finite && isCaughtUp(metrics)) {
                     empty = true;
+                    atEnd = true;
                     break;
                 } else if (records.isEmpty()) {
                     empty = isCaughtUp(metrics);

@@ -83,7 +83,7 @@ public final class Connectors {
                     name,
                     known != null && known.has(name)
                             ? RestClient.as(known.get(name), ConnectorSummary.class)
-                            : new ConnectorSummary(derivedTarget(name), null));
+                            : new ConnectorSummary(derivedTarget(name), null, null));
         }
         return summaries;
     }

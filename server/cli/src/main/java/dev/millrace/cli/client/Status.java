@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,17 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
 
     Status asJob() {
         return new Status(name, JOB, connector, tasks);
+    }
+
+    public Status withTraces(UnaryOperator<String> change) {
+        List<Part> changed = parts().stream()
+                .map(part -> new Part(
+                        part.id(),
+                        part.state(),
+                        part.workerId(),
+                        part.trace() == null ? null : change.apply(part.trace())))
+                .toList();
+        return new Status(name, type, changed.get(0), changed.subList(1, changed.size()));
     }
 
     @JsonIgnore

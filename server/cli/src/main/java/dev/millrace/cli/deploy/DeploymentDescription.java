@@ -2,7 +2,6 @@ package dev.millrace.cli.deploy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
@@ -106,11 +105,12 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
     }
 
     private static List<Part> read(RestClient client, Map<String, ConnectorSummary> summaries) {
-        var connectors = new Connectors(client);
         var masking = new Masking(client);
         List<Part> parts = new ArrayList<>();
-        summaries.forEach((name, summary) -> parts.add(Part.of(
-                masking.status(name), summary.state(), connectors.details(name).orElse(MissingNode.getInstance()))));
+        summaries.forEach((name, summary) -> {
+            var worded = WordedStatus.of(client, masking.status(name), summary);
+            parts.add(Part.of(worded.status(), summary.state(), worded.details()));
+        });
         return parts;
     }
 

@@ -40,13 +40,14 @@ public record Description(
         connectors.require(name);
         var masking = new Masking(client);
         ConnectorSummary summary = connectors.summary(name);
+        var worded = WordedStatus.of(client, masking.status(name), summary);
         return new Description(
                 name,
                 summary.state(),
                 summary.deployment(),
                 masking.config(name),
-                masking.status(name),
-                connectors.details(name).orElse(null));
+                worded.status(),
+                worded.details().isMissingNode() ? null : worded.details());
     }
 
     public List<String> lines(boolean traces) {

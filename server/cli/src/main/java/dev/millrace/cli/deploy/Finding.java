@@ -2,6 +2,7 @@ package dev.millrace.cli.deploy;
 
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -30,7 +31,7 @@ public record Finding(
                 problem.blocks() ? "error" : "warning",
                 problem.connector(),
                 problem.setting(),
-                source.map(connector -> connector.describe(problem))
+                source.map(connector -> ShortFormWords.of(connector).apply(connector.describe(problem)))
                         .orElse(problem.message())
                         .replaceAll("\\s*\\R\\s*", " "));
     }

@@ -46,14 +46,7 @@ public final class Masking {
             return status;
         }
         Map<String, String> config = connectors.config(name).orElse(Map.of());
-        List<Status.Part> parts = status.parts().stream()
-                .map(part -> new Status.Part(
-                        part.id(),
-                        part.state(),
-                        part.workerId(),
-                        part.trace() == null ? null : hide(part.trace(), config)))
-                .toList();
-        return new Status(name, status.type(), parts.get(0), parts.subList(1, parts.size()));
+        return status.withTraces(trace -> hide(trace, config));
     }
 
     Map<String, String> mask(Map<String, String> config) {

@@ -62,7 +62,7 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
                 }
             }
             if (waiting.isEmpty() || nowMs() >= deadlineMs) {
-                return List.copyOf(outcomes.values());
+                return outcomes.values().stream().map(this::worded).toList();
             }
             if (nowMs() >= progressMs) {
                 progress.accept("waiting for " + String.join(", ", waiting.keySet()));
@@ -70,6 +70,15 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
             }
             Thread.sleep(POLL_MS);
         }
+    }
+
+    private Observed worded(Observed outcome) {
+        Status status = outcome.status();
+        if (status.failures().isEmpty() || !client.isMillrace()) {
+            return outcome;
+        }
+        var worded = WordedStatus.of(client, status, new Connectors(client).summary(status.name()));
+        return new Observed(worded.status(), outcome.target(), outcome.reached());
     }
 
     private static long nowMs() {

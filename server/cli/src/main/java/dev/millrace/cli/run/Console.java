@@ -2,6 +2,7 @@ package dev.millrace.cli.run;
 
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
+import java.util.function.UnaryOperator;
 
 /**
  * Prints the messages and the progress of a run. On a terminal the progress is one line that is updated in place; elsewhere
@@ -18,6 +19,7 @@ final class Console {
     /** A line that wraps can't be rewritten. Some terminals wrap at their last column. */
     private final int columns;
 
+    private UnaryOperator<String> words = UnaryOperator.identity();
     private boolean progressShown;
     private long lastPlainMs = Long.MIN_VALUE / 2;
     private String lastPlain = "";
@@ -34,9 +36,13 @@ final class Console {
         return columns;
     }
 
+    synchronized void wordLines(UnaryOperator<String> wording) {
+        words = wording;
+    }
+
     synchronized void line(String text) {
         clearProgress();
-        out.println(TerminalText.line(text));
+        out.println(TerminalText.line(words.apply(text)));
         out.flush();
     }
 

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,11 @@ public final class PipelineRun implements AutoCloseable {
         this.options = options;
         this.cluster = RunServerConfig.access(options);
         this.console = new Console(out, terminal);
+    }
+
+    /** Changes each line that the run prints, for a user who has not written its file. */
+    public void wordLines(UnaryOperator<String> words) {
+        console.wordLines(words);
     }
 
     /** Has {@link #run} open the console in a browser, and leave the server to {@link #serveUntilStopped}. */

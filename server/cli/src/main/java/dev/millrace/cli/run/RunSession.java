@@ -14,6 +14,7 @@ import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.report.DeadLetters;
+import dev.millrace.pipeline.report.FailureLine;
 import dev.millrace.pipeline.report.Outcome;
 import dev.millrace.pipeline.rollout.OwnWorkerRollout;
 import dev.millrace.server.assembly.MillraceServer;
@@ -104,17 +105,13 @@ final class RunSession {
                         RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
             var backlog = new Backlog(admin, reader);
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
-            var watch = new RunWatch(progress, backlog, storage, display, stop);
+            var watch = new RunWatch(progress, new FailureLine(graph, worker), backlog, storage, display, stop);
             if (!untilDone) {
                 watch.untilStopped();
                 return Outcome.stopped(progress.get());
             }
             return watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()))
-                    .map(findings -> new Outcome(
-                            true,
-                            progress.get(),
-                            findings,
-                            new DeadLetters(reader).count(graph.errors().deadLetterTopics())))
+                    .map(findings -> new Outcome(true, progress.get(), findings, new DeadLetters(reader).count(graph)))
                     .orElseGet(() -> Outcome.stopped(progress.get()));
         }
     }

@@ -1,10 +1,12 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.End;
 import dev.millrace.pipeline.end.EndWatch;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.report.Audit;
+import dev.millrace.pipeline.report.FailureLine;
 import dev.millrace.pipeline.report.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ final class RunWatch {
     private static final long LOAD_TICK_MS_MAX = 100;
 
     private final Supplier<Progress> snapshots;
+    private final FailureLine failures;
     private final Backlog backlog;
     private final RunStorage storage;
     private final RunDisplay display;
@@ -37,11 +40,13 @@ final class RunWatch {
 
     RunWatch(
             Supplier<Progress> snapshots,
+            FailureLine failures,
             Backlog backlog,
             RunStorage storage,
             RunDisplay display,
             CountDownLatch stop) {
         this.snapshots = snapshots;
+        this.failures = failures;
         this.backlog = backlog;
         this.storage = storage;
         this.display = display;
@@ -80,7 +85,9 @@ final class RunWatch {
 
     private Progress look(long nowMs) {
         Progress progress = snapshots.get();
-        progress.requireNoFailure();
+        progress.failure().ifPresent(failure -> {
+            throw new PipelineException(failures.of(failure));
+        });
         if (Math.abs(nowMs - shownAtMs) >= TICK_MS) {
             shownAtMs = nowMs;
             storage.require();

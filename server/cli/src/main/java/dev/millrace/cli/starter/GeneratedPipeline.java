@@ -57,11 +57,12 @@ public final class GeneratedPipeline {
     private final Map<String, String> passwords = new LinkedHashMap<>();
     private final Map<String, Object> file = new LinkedHashMap<>();
     private final String name;
+    private final String sourceName;
 
     /** @param output null for a pipeline that only reads */
     public GeneratedPipeline(Input input, @Nullable Output output) {
         input.location().requirePresent();
-        String sourceName = input.location().sourceName();
+        sourceName = input.location().sourceName();
         Map<String, Object> source = located(input.location(), "from.password");
         choose(source, input.choices(), "from.");
         put(source, "tables", input.tables());
@@ -75,7 +76,7 @@ public final class GeneratedPipeline {
             Map<String, Object> sink = located(output.location(), "to.password");
             choose(sink, output.choices(), "to.");
             put(sink, "table", output.table());
-            parts.put("sinks", Map.of(sourceName.equalsIgnoreCase("target") ? "sink" : "target", sink));
+            parts.put("sinks", Map.of(sinkName(), sink));
             // The keys below don't change the name: such a copy continues the one without them.
             name = "copy-" + Digests.abbreviate(Digests.of(dump(parts)));
             put(sink, "from", output.topic() == null ? List.of() : List.of(output.topic()));
@@ -140,6 +141,18 @@ public final class GeneratedPipeline {
     /** Returns a name that depends on all arguments that decide the rows and their target. */
     public String name() {
         return name;
+    }
+
+    boolean onlyReads() {
+        return !file.containsKey("sinks");
+    }
+
+    String sourceName() {
+        return sourceName;
+    }
+
+    String sinkName() {
+        return sourceName.equalsIgnoreCase("target") ? "sink" : "target";
     }
 
     /** Returns the values of the file's variables. */

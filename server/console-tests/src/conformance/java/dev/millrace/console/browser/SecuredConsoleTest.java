@@ -300,6 +300,43 @@ class SecuredConsoleTest extends BrowserCase {
     }
 
     @Test
+    void names_a_refused_row_only_to_those_who_may_read_it() throws Exception {
+        Map<String, String> config = Map.of(
+                "connector.class",
+                "dev.millrace.connector.csv.CsvSinkConnector",
+                "topics",
+                CLOSED,
+                "output.path",
+                secured.root().write(Map.of()).toString(),
+                "value.converter",
+                "org.apache.kafka.connect.storage.StringConverter",
+                "partition.field.name",
+                "region");
+        secured.call(
+                ADMINISTRATOR, "PUT", "/connectors/refusing/config", new ObjectMapper().writeValueAsString(config));
+        secured.call(
+                ADMINISTRATOR,
+                "PUT",
+                "/deploy/deployments/pay/annotations",
+                "{\"members\": \"refusing\", \"origins\": \"sinks.out refusing\"}");
+        try {
+            for (String path : List.of(
+                    "/connectors/refusing/status/details/rows",
+                    API + "connectors",
+                    API + "connectors/details?name=refusing",
+                    API + "pipelines/graph?name=pay")) {
+                await().untilAsserted(() ->
+                        assertThat(get(ADMINISTRATOR, path).body()).as(path).contains(SALARY));
+                HttpResponse<String> hidden = get(LOOKER, path);
+                assertThat(hidden.statusCode()).as(path).isEqualTo(200);
+                assertThat(hidden.body()).as(path).doesNotContain(SALARY);
+            }
+        } finally {
+            secured.call(ADMINISTRATOR, "DELETE", "/connectors/refusing", "");
+        }
+    }
+
+    @Test
     void gives_data_that_no_acl_covers_to_administrators_only() throws Exception {
         requireRefusal(get(OPERATOR, API + "jobs/rows?name=any&store=any"), "administer");
         requireRefusal(get(OPERATOR, API + "pipelines/view?index=0"), "administer");

@@ -7,6 +7,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.WithoutMessages;
@@ -39,11 +40,13 @@ public final class ConnectorViews {
 
     private final ConnectWorker worker;
     private final Snapshot<Map<String, String>> owners;
+    private final Snapshot<Map<String, Messages>> wordings;
     private final Snapshot<Map<String, Long>> committedLags;
 
     public ConnectorViews(ConnectWorker worker, SharedCluster cluster, Owners deployments) {
         this.worker = worker;
         this.owners = cluster.snapshot(deployments::byConnector);
+        this.wordings = cluster.snapshot(deployments::wordings);
         this.committedLags = cluster.snapshot(new CommittedLags(worker, this::withoutLag, LAGS_TIME_MAX)::read);
     }
 
@@ -51,10 +54,13 @@ public final class ConnectorViews {
     public List<ConnectorRow> rows(Caller caller, boolean jobs) {
         Deadline deadline = Deadline.after(WAIT);
         Map<String, String> deployments = known(owners, deadline);
+        Map<String, Messages> words = known(wordings, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
         List<ConnectorRow> rows = EachConnector.read(worker, name -> {
             StatusDetails details = worker.views().measuredDetails(name);
-            return row(shown(caller, details.lag() == null ? details.withLag(lags.get(name)) : details), deployments);
+            return row(
+                    shown(caller, words, details.lag() == null ? details.withLag(lags.get(name)) : details),
+                    deployments);
         });
         rows.removeIf(row -> (row.type() == ConnectorType.JOB) != jobs);
         return rows;
@@ -63,8 +69,9 @@ public final class ConnectorViews {
     /** Describes a connector; status 404 if there is none. */
     public ConnectorDetails details(Caller caller, String name) {
         worker.catchUp();
-        Map<String, String> deployments = known(owners, Deadline.after(WAIT));
-        Shown shown = shown(caller, worker.views().statusDetails(name));
+        Deadline deadline = Deadline.after(WAIT);
+        Map<String, String> deployments = known(owners, deadline);
+        Shown shown = shown(caller, known(wordings, deadline), worker.views().statusDetails(name));
         StatusDetails details = shown.details();
         Map<String, String> config = worker.config(name);
         List<StatusDetails.Part> parts = details.parts().toList();
@@ -82,10 +89,11 @@ public final class ConnectorViews {
                 topics);
     }
 
-    private Shown shown(Caller caller, StatusDetails details) {
+    private Shown shown(Caller caller, Map<String, Messages> words, StatusDetails details) {
+        Messages wording = words.getOrDefault(details.name(), Messages.UNCHANGED);
         ConnectorStatus status = worker.status(details.name());
         return ConnectorRecords.showsMessages(caller, worker, details.name(), details.type())
-                ? new Shown(status, details)
+                ? new Shown(wording.of(status), wording.of(details))
                 : new Shown(WithoutMessages.of(status), WithoutMessages.of(details));
     }
 

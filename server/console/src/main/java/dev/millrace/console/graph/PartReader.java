@@ -7,6 +7,7 @@ import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.console.cluster.groups.GroupSummary;
@@ -24,7 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param existing the cluster's topics
  */
-record PartReader(RunningWorker worker, Deployment deployment, Outline outline, Set<String> existing) {
+record PartReader(
+        RunningWorker worker,
+        Deployment deployment,
+        Outline outline,
+        Set<String> existing,
+        Map<String, Messages> wordings) {
 
     private static final int WARNINGS_MAX = 5;
 
@@ -40,7 +46,8 @@ record PartReader(RunningWorker worker, Deployment deployment, Outline outline, 
     Part read(ConnectorPlan plan, @Nullable GroupSummary group) {
         Map<String, String> config = plan.config();
         ConnectorType type = type(config);
-        StatusDetails details = worker.statuses().details(plan, type);
+        Messages wording = wordings.getOrDefault(plan.name(), Messages.UNCHANGED);
+        StatusDetails details = wording.of(worker.statuses().details(plan, type));
         Throughput throughput = Throughput.of(details);
         String className = config.getOrDefault(
                 type == ConnectorType.JOB ? JobConfig.CLASS : ConnectorDefinition.CONNECTOR_CLASS, "");
@@ -50,7 +57,7 @@ record PartReader(RunningWorker worker, Deployment deployment, Outline outline, 
                 type,
                 className.substring(className.lastIndexOf('.') + 1).strip(),
                 groupOf(plan, type),
-                Health.of(plan.target(), worker.statuses().status(plan, type), details, this::label),
+                Health.of(plan.target(), wording.of(worker.statuses().status(plan, type)), details, this::label),
                 throughput.lag() == null && group != null ? throughput.withLag(group.lag()) : throughput,
                 details.tasks().stream().map(StatusDetails.Part::workerId).toList(),
                 details.parts()

@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.console.cluster.Deadline;
 import dev.millrace.console.cluster.groups.GroupSummary;
 import dev.millrace.console.cluster.shared.SharedCluster;
@@ -42,6 +43,7 @@ public final class Pipelines {
     /** Returns the pipelines that have parts. */
     public List<LivePipeline> read() {
         List<Deployment> present = owners.deployments();
+        Map<String, Messages> wordings = owners.wordings();
         Set<String> topics = cluster.topics()
                 .listing(Deadline.after(TOPICS_WAIT))
                 .map(Map::keySet)
@@ -50,7 +52,7 @@ public final class Pipelines {
         List<LivePipeline> pipelines = new ArrayList<>();
         for (Deployment deployment : present) {
             Outline outline = outline(deployment);
-            List<Part> parts = parts(new PartReader(worker.worker(), deployment, outline, topics), groups);
+            List<Part> parts = parts(new PartReader(worker.worker(), deployment, outline, topics, wordings), groups);
             if (!parts.isEmpty()) {
                 pipelines.add(new LivePipeline(deployment.name(), deployment.local(), parts, outline.views()));
             }

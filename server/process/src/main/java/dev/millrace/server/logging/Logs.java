@@ -9,7 +9,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -51,11 +54,14 @@ public final class Logs {
     }
 
     /** Prints only warnings and errors, without time and logger, until the next change of the destination. */
-    public static void showWarningsAsMessages() {
+    public static void showWarningsAsMessages(UnaryOperator<String> words) {
         hideInformation();
         if (!isConfiguredElsewhere()) {
             var handler = new ConsoleHandler();
-            handler.setFormatter(new MessageFormatter());
+            handler.setFormatter(new MessageFormatter(words));
+            // A command may read its input twice.
+            Set<String> shown = ConcurrentHashMap.newKeySet();
+            handler.setFilter(record -> shown.add(handler.getFormatter().format(record)));
             replaceHandlers(handler);
         }
     }

@@ -2,16 +2,23 @@ package dev.millrace.server.logging;
 
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.server.TerminalText;
+import java.util.function.UnaryOperator;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 
 /** Formats a log record as the warning of a command, without the secrets of connectors. */
 final class MessageFormatter extends Formatter {
 
+    private final UnaryOperator<String> words;
+
+    MessageFormatter(UnaryOperator<String> words) {
+        this.words = words;
+    }
+
     @Override
     public String format(LogRecord record) {
         String cause = record.getThrown() == null ? "" : ": " + record.getThrown();
-        return TerminalText.line(KnownSecrets.OF_PROCESS.hide("warning: " + formatMessage(record) + cause))
+        return TerminalText.line(words.apply(KnownSecrets.OF_PROCESS.hide("warning: " + formatMessage(record) + cause)))
                 + System.lineSeparator();
     }
 }

@@ -1,8 +1,6 @@
 package dev.millrace.cli.command.deploy;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.cli.TextTable;
-import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.cli.command.Command;
@@ -12,6 +10,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Condition;
 import dev.millrace.cli.deploy.Masking;
+import dev.millrace.cli.deploy.WordedStatus;
 import dev.millrace.connect.health.Trouble;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +54,14 @@ public final class GetCommand extends RestCommand {
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
         var masking = new Masking(client);
-        var connectors = new Connectors(client);
+
         List<Row> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         var table = new TextTable(List.of("name", "type", "state", "tasks", "deployment"));
         SelectionOptions.select(invocation, client).forEach((name, membership) -> {
-            Status status = masking.status(name);
-            var condition = Condition.ofConnector(connectors.details(name).orElse(MissingNode.getInstance()));
+            var worded = WordedStatus.of(client, masking.status(name), membership);
+            Status status = worded.status();
+            var condition = Condition.ofConnector(worded.details());
             String state = condition.state(status);
             rows.add(new Row(
                     name,

@@ -1,9 +1,9 @@
 package dev.millrace.cli.command.pipeline;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.ShellText;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
-import dev.millrace.cli.command.ShellText;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.run.RunOptions;
 import dev.millrace.cli.starter.CopySummary;
@@ -100,7 +100,11 @@ public final class CopyCommand implements Command {
                 return 0;
             }
             try {
-                return RunCommand.run(runOptions(pipeline, file.file(), invocation), CopySummary::lines, invocation);
+                return RunCommand.run(
+                        runOptions(pipeline, file.file(), invocation),
+                        CopySummary::lines,
+                        file::byArguments,
+                        invocation);
             } catch (PipelineException e) {
                 throw file.byArguments(e);
             }
@@ -133,8 +137,8 @@ public final class CopyCommand implements Command {
                 || (input.tables().size() == 1 && !input.tables().get(0).contains("*"))) {
             return null;
         }
-        List<String> topics = DataOptions.read(
-                input, "FROM", invocation, LISTING_TIMEOUT, (run, config) -> run.sample(config, 1, LISTING_TIMEOUT)
+        List<String> topics =
+                DataOptions.read(input, "FROM", invocation, LISTING_TIMEOUT, source -> source.sample(1, LISTING_TIMEOUT)
                         .topics());
         if (topics.size() != 1) {
             throw new UserError((invocation.has("table") ? "--table" : "TO") + " takes one table, but FROM has "

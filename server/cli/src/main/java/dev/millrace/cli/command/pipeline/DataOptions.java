@@ -8,14 +8,16 @@ import dev.millrace.cli.starter.GeneratedPipeline;
 import dev.millrace.cli.starter.Location;
 import dev.millrace.cli.starter.TemporaryPipeline;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -87,12 +89,16 @@ final class DataOptions {
             String argumentName,
             Invocation invocation,
             Duration timeout,
-            BiFunction<DryRun, Map<String, String>, T> reader)
+            Function<PartSample, T> reader)
             throws UsageException, IOException {
-        Logs.showWarningsAsMessages();
+        Logs.showWarningsAsMessages(UnaryOperator.identity());
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
                 DryRun run = DryRunOptions.open(invocation, timeout)) {
-            return reader.apply(run, pipeline.plan().connectors().get(0).config());
+            DeclaredConnector source = pipeline.plan().connectors().get(0);
+            UnaryOperator<String> words =
+                    message -> pipeline.byArguments(ShortFormWords.of(source).apply(message));
+            Logs.showWarningsAsMessages(words);
+            return reader.apply(new PartSample(run, source.config(), words));
         }
     }
 }

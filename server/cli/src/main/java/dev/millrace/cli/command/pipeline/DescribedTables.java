@@ -2,10 +2,8 @@ package dev.millrace.cli.command.pipeline;
 
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.starter.Column;
-import dev.millrace.connect.worker.preview.DryRun;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -15,9 +13,9 @@ final class DescribedTables {
     private DescribedTables() {}
 
     /** Returns the descriptions; none, with a note, if the source can't be read. */
-    static List<SourceRecord> of(String source, Map<String, String> config, DryRun run, Invocation invocation) {
+    static List<SourceRecord> of(String source, PartSample part, Invocation invocation) {
         try {
-            return run.describe(config);
+            return part.tables();
         } catch (ConnectException e) {
             invocation.progress("note: the columns of " + source + " are not known: " + e.getMessage());
             return List.of();

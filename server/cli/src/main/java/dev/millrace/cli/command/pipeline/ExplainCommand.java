@@ -23,6 +23,7 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.rights.PipelineRights;
@@ -117,7 +118,10 @@ public final class ExplainCommand extends ResultCommand {
             for (DeclaredConnector source : plan.declaration().connectors()) {
                 List<SourceRecord> tables = Part.isSink(source.config())
                         ? List.of()
-                        : DescribedTables.of(source.label(), source.config(), run, invocation);
+                        : DescribedTables.of(
+                                source.label(),
+                                new PartSample(run, source.config(), ShortFormWords.of(source)::apply),
+                                invocation);
                 if (!tables.isEmpty()) {
                     lines.addAll(List.of("", "# " + source.label() + " reads these columns:"));
                     DescribedTables.lines(tables).forEach(line -> lines.add("#   " + line));

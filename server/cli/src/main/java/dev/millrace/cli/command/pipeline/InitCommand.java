@@ -1,9 +1,9 @@
 package dev.millrace.cli.command.pipeline;
 
+import dev.millrace.cli.ShellText;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
-import dev.millrace.cli.command.ShellText;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.starter.Example;
 import java.nio.file.Path;

@@ -17,6 +17,7 @@ import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.connect.worker.preview.Sample;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,13 +81,11 @@ public final class PreviewCommand extends ResultCommand {
         Logs.hideClientRetries();
         String path = invocation.requiredArgument("PATH");
         if (isData(path, invocation)) {
-            DataSample shown = DataOptions.read(
-                    DataOptions.input(path, invocation), "PATH", invocation, timeout, (run, config) -> {
-                        Sample sample = run.sample(config, count, timeout);
+            DataSample shown =
+                    DataOptions.read(DataOptions.input(path, invocation), "PATH", invocation, timeout, source -> {
+                        Sample sample = source.sample(count, timeout);
                         return DataSample.of(
-                                sample.records(),
-                                sample.topics(),
-                                DescribedTables.of("all rows", config, run, invocation));
+                                sample.records(), sample.topics(), DescribedTables.of("all rows", source, invocation));
                     });
             return new Result(shown, shown.lines(Integer.getInteger("millrace.columns", 0)));
         }
@@ -99,9 +98,13 @@ public final class PreviewCommand extends ResultCommand {
         List<List<ObjectNode>> records;
         List<String> lines = new ArrayList<>();
         try (DryRun run = DryRunOptions.open(invocation, timeout)) {
-            records = run.preview(connector.config(), count, timeout);
-            lines.addAll(
-                    DescribedTables.lines(DescribedTables.of(connector.label(), connector.config(), run, invocation)));
+            ShortFormWords words = ShortFormWords.of(connector);
+            if (words.origin() != null) {
+                Logs.showWarningsAsMessages(words::apply);
+            }
+            var part = new PartSample(run, connector.config(), words::apply);
+            records = part.stages(count, timeout);
+            lines.addAll(DescribedTables.lines(DescribedTables.of(connector.label(), part, invocation)));
         }
         for (int i = 0; i < records.size(); i++) {
             lines.add("record " + (i + 1));

@@ -1,8 +1,8 @@
 package dev.millrace.cli.command.pipeline;
 
+import dev.millrace.cli.ShellText;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.command.Result;
-import dev.millrace.cli.command.ShellText;
 import dev.millrace.cli.users.AclText;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
@@ -96,11 +97,15 @@ public final class RunCommand implements Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
-        return run(options(invocation), RunReport::lines, invocation);
+        return run(options(invocation), RunReport::lines, UnaryOperator.identity(), invocation);
     }
 
     /** Runs a pipeline, prints its summary, and returns the exit status. */
-    static int run(RunOptions options, Function<RunReport, List<String>> summary, Invocation invocation)
+    static int run(
+            RunOptions options,
+            Function<RunReport, List<String>> summary,
+            UnaryOperator<String> words,
+            Invocation invocation)
             throws UsageException, InterruptedException, JsonProcessingException {
         boolean json = invocation.wantsJson();
         var printed = new CompletableFuture<Void>();
@@ -114,11 +119,12 @@ public final class RunCommand implements Command {
                 printed.completeOnTimeout(null, SUMMARY_WAIT_S, TimeUnit.SECONDS)
                         .join();
             });
+            run.wordLines(words);
             if (invocation.has("open")) {
                 run.openConsole();
             }
             try {
-                RunReport report = run.run();
+                RunReport report = run.run().worded(words);
                 print(report.with(summary.apply(report), List.of()), json, invocation);
                 return report.failed() ? 1 : 0;
             } catch (RuntimeException e) {

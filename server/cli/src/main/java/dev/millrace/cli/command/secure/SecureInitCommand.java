@@ -1,11 +1,11 @@
 package dev.millrace.cli.command.secure;
 
+import dev.millrace.cli.ShellText;
 import dev.millrace.cli.access.LoginFile;
 import dev.millrace.cli.cluster.HostLayout;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
-import dev.millrace.cli.command.ShellText;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.secure.Hosts;
 import dev.millrace.cli.secure.SecureFolder;

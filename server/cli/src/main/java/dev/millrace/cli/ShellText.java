@@ -1,4 +1,4 @@
-package dev.millrace.cli.command;
+package dev.millrace.cli;
 
 /** Writes the arguments of commands that the user can paste into a shell. */
 public final class ShellText {

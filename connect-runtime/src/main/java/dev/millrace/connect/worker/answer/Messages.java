@@ -1,0 +1,79 @@
+package dev.millrace.connect.worker.answer;
+
+import dev.millrace.connect.health.Trouble;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Changes each message of an error or warning in an answer. */
+public record Messages(UnaryOperator<String> change) {
+
+    public static final Messages UNCHANGED = new Messages(UnaryOperator.identity());
+
+    public @Nullable String textOrNull(@Nullable String error) {
+        return error == null || error.isEmpty() ? error : change.apply(error);
+    }
+
+    public ConnectorStatus of(ConnectorStatus status) {
+        ConnectorStatus.Connector own = status.connector();
+        return new ConnectorStatus(
+                status.name(),
+                new ConnectorStatus.Connector(own.state(), own.workerId(), textOrNull(own.trace()), own.version()),
+                status.tasks().stream().map(this::of).toList(),
+                status.type());
+    }
+
+    public ConnectorStatus.Task of(ConnectorStatus.Task task) {
+        return new ConnectorStatus.Task(
+                task.id(), task.state(), task.workerId(), textOrNull(task.trace()), task.version());
+    }
+
+    public StatusDetails of(StatusDetails details) {
+        return new StatusDetails(
+                details.name(),
+                details.type(),
+                details.current(),
+                of(details.connector()),
+                details.tasks().stream().map(this::of).toList(),
+                details.lag(),
+                of(details.trouble()));
+    }
+
+    /** The cause of a stall is the worker's own words. */
+    public @Nullable Trouble of(@Nullable Trouble trouble) {
+        return trouble == null || trouble.state() == Trouble.State.STALLED
+                ? trouble
+                : trouble.withCause(change.apply(trouble.cause()));
+    }
+
+    private StatusDetails.Part of(StatusDetails.Part part) {
+        return new StatusDetails.Part(
+                part.id(), part.state(), part.workerId(), part.msSinceProgress(), of(part.activity()));
+    }
+
+    private Activity of(Activity activity) {
+        Activity.Flow flow = activity.flow();
+        return new Activity(
+                activity.state(),
+                activity.configOffset(),
+                new Activity.Flow(
+                        flow.records(),
+                        flow.recordsPerSecond(),
+                        flow.failedRecords(),
+                        flow.lag(),
+                        flow.lastProgressAt(),
+                        textOrNull(flow.lastError())),
+                activity.restarts(),
+                activity.nextRestartAt(),
+                activity.blockedSince(),
+                activity.failures().stream()
+                        .map(failure ->
+                                new Activity.Failure(failure.at(), failure.workerId(), change.apply(failure.error())))
+                        .toList(),
+                activity.warnings().stream().map(change).toList(),
+                activity.warnedAt(),
+                of(activity.trouble()),
+                activity.waitsFor(),
+                activity.caughtUpRevision(),
+                activity.job());
+    }
+}
