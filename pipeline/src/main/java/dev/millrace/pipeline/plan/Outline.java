@@ -6,12 +6,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,10 +28,11 @@ import java.util.regex.Pattern;
  * no part and need no setting that an earlier release would refuse.
  *
  * @param jobs by the names of their connectors
+ * @param origins the key of each source and sink of the short form, such as {@code sinks.report}, by its connector
  */
-public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
+public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<String, String> origins) {
 
-    public static final Outline EMPTY = new Outline(Map.of(), List.of());
+    public static final Outline EMPTY = new Outline(Map.of(), List.of(), Map.of());
 
     private static final String JOBS = "jobs";
     private static final String SHOW = "show.";
@@ -64,7 +67,10 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
                             sorted(topics.outputs())));
         }
         Pipeline pipeline = plan.declaration().pipeline();
-        return pipeline == null ? EMPTY : new Outline(jobs, pipeline.show());
+        Map<String, String> origins = new TreeMap<>();
+        plan.connectors()
+                .forEach(connector -> origins.compute(connector.name(), (name, none) -> Part.originOf(connector)));
+        return pipeline == null ? EMPTY : new Outline(jobs, pipeline.show(), origins);
     }
 
     private static List<String> sorted(Collection<String> topics) {
@@ -99,6 +105,8 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
         if (!jobs.isEmpty()) {
             annotations.put(JOBS, JSON.valueToTree(jobs).toString());
         }
+        origins.forEach((connector, key) ->
+                annotations.merge(Deployment.ORIGINS, key + " " + connector + "\n", String::concat));
         for (int i = 0; i < views.size(); i++) {
             Pipeline.View view = views.get(i);
             String prefix = SHOW + i + ".";
@@ -129,7 +137,10 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views) {
                         requireNonNull(view.get(QUERY)),
                         null));
             }
-            return new Outline(JSON.readValue(annotations.getOrDefault(JOBS, "{}"), new TypeReference<>() {}), views);
+            return new Outline(
+                    JSON.readValue(annotations.getOrDefault(JOBS, "{}"), new TypeReference<>() {}),
+                    views,
+                    Deployment.origins(annotations));
         } catch (JsonProcessingException e) {
             throw new PipelineException("the stored topics of the jobs can't be read: apply the pipeline again", e);
         }
