@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -113,6 +114,14 @@ public final class SinkContext implements SinkTaskContext {
      */
     public Map<String, Uuid> topicIds(Set<String> topics) {
         return topicIds.idsOf(topics);
+    }
+
+    /** Returns the partitions of which the connector has committed records. Plugins find this method by reflection too. */
+    public Set<TopicPartition> begun(Set<TopicPartition> partitions) {
+        return consumer.committed(partitions).entrySet().stream()
+                .filter(commit -> commit.getValue() != null && commit.getValue().offset() > 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the offsets that the task has requested since the last call. */

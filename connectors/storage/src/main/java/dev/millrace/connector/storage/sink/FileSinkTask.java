@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -85,6 +87,7 @@ public abstract class FileSinkTask extends SinkTask {
     public void open(Collection<TopicPartition> assigned) {
 
         Map<String, String> topicIds = TopicIds.of(assigned, context);
+        Set<TopicPartition> withoutManifest = new HashSet<>();
         for (TopicPartition partition : assigned) {
             PartitionOutput files = parts().format().config().isTable(partition.topic())
                     ? new TableFile(parts(), partition)
@@ -99,7 +102,11 @@ public abstract class FileSinkTask extends SinkTask {
             if (readFrom >= 0) {
                 context.offset(partition, readFrom);
             }
+            if (files instanceof PartitionFiles rows && rows.lackedManifest()) {
+                withoutManifest.add(partition);
+            }
         }
+        DeletedOutput.check(withoutManifest, parts().format().config(), context);
     }
 
     /** @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable */

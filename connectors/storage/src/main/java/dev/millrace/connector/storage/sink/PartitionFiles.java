@@ -58,6 +58,7 @@ final class PartitionFiles implements PartitionOutput {
     private Manifest manifest = Manifest.EMPTY;
     private @Nullable String topicId;
     private boolean isClaimed;
+    private boolean lackedManifest;
     private boolean hasReachedManifest;
     private long readFrom = -1;
     private boolean isFinishing;
@@ -95,12 +96,18 @@ final class PartitionFiles implements PartitionOutput {
         topicId = id;
         manifests.unlessTransient(() -> {
             Manifest stored = manifests.read();
+            lackedManifest = stored.equals(Manifest.EMPTY);
             manifest = stored.isOfOtherTopic(id) ? Manifest.EMPTY : stored;
             next = manifest.next();
             claim();
         });
         readFrom = next == 0 ? -1 : manifest.readFrom();
         return readFrom;
+    }
+
+    /** Returns whether the output had no trace of the partition when it was opened. */
+    boolean lackedManifest() {
+        return lackedManifest;
     }
 
     private void claim() throws IOException {
