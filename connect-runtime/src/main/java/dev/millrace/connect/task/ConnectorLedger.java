@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.TopicPartition;
@@ -14,6 +15,7 @@ public final class ConnectorLedger {
     private final LongAdder filtered = new LongAdder();
     private final LongAdder setAside = new LongAdder();
     private final Map<TopicPartition, PartitionLedger> partitions = new ConcurrentHashMap<>();
+    private final Set<String> emptyTables = ConcurrentHashMap.newKeySet();
     private final Warnings warnings = new Warnings();
     private final LongAdder restarts = new LongAdder();
     private volatile boolean endExpected;
@@ -40,6 +42,16 @@ public final class ConnectorLedger {
 
     void onSourceFiltered(int records) {
         filtered.add(records);
+    }
+
+    /** Notes a record that describes the empty table of a topic. */
+    void onEmptyTable(String topic) {
+        emptyTables.add(topic);
+    }
+
+    /** Returns how many of the counted records stand for an empty table. */
+    public int emptyTables() {
+        return emptyTables.size();
     }
 
     void onSourceSetAside() {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,14 +46,15 @@ final class SinkBatch {
             boolean first = ledger.onRead(position.offset());
             if (dead.hasLetter(partition, position)) {
                 ledger.onSetAside(position.offset());
-            } else if (((replay && outdated.contains(position.offset())) || !convert(position, replay)) && first) {
+            } else if (((replay && outdated.contains(position.offset())) || !convert(position, replay, first))
+                    && first) {
                 ledger.onFiltered();
             }
         }
     }
 
     /** Adds a record or gives it up. Returns false if it is dropped instead. */
-    private boolean convert(ConsumerRecord<byte[], byte[]> position, boolean replay) {
+    private boolean convert(ConsumerRecord<byte[], byte[]> position, boolean replay, boolean first) {
         ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
         if (original == null) {
             return false;
@@ -64,6 +66,9 @@ final class SinkBatch {
             if (transformed == null) {
                 settings.counters().skip();
                 return false;
+            }
+            if (first && TableDescription.isAllOf(transformed)) {
+                settings.counters().ledger().onEmptyTable(position.topic());
             }
             records.add(
                     !replay && transformed instanceof ConsumedRecord known

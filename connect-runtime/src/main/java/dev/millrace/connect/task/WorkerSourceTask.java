@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.rows.connect.TableDescription;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -171,6 +172,9 @@ public final class WorkerSourceTask implements WorkerTask {
             }
             delivery.send(record, converted);
             topicsInUse.add(converted.topic());
+            if (TableDescription.isAllOf(transformed)) {
+                settings.counters().ledger().onEmptyTable(converted.topic());
+            }
         } catch (RecordSkippedException e) {
             if (queue == null) {
                 delivery.drop(record);

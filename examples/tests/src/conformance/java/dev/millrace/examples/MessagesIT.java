@@ -110,6 +110,23 @@ class MessagesIT {
         }
     }
 
+    @Test
+    void an_empty_table_counts_as_no_row_and_a_deleted_folder_gets_a_warning() throws IOException {
+        sql(
+                "few.db",
+                "CREATE TABLE empty (id INTEGER PRIMARY KEY); CREATE TABLE one (id INTEGER PRIMARY KEY); INSERT INTO one VALUES (1)");
+        String copy = "bin/millrace copy few.db out";
+        assertThat(terminal.run(copy))
+                .contains("Copied 1 row and 1 empty table")
+                .doesNotContain("warning");
+
+        terminal.run("rm -r out");
+
+        assertThat(terminal.run(copy)).containsOnlyOnce("out lacks the files of an earlier run");
+        assertThat(terminal.run(copy + " --fresh")).doesNotContain("warning");
+        assertThat(folder.resolve("out/one.csv")).hasContent("id\n1");
+    }
+
     private static String get(String url) throws IOException {
         try (var body = URI.create(url).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.graph;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * @param setAside failed and skipped, with or without a dead letter
  * @param late the filtered records of a job whose windows were closed
  * @param unmatched the filtered records of a job for which an inner join found no partner
+ * @param emptyTables the tables without rows that a source or sink has passed on
  */
 public record Account(
         String name,
@@ -24,12 +26,13 @@ public record Account(
         long setAside,
         List<String> warnings,
         long late,
-        long unmatched) {
+        long unmatched,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long emptyTables) {
 
     /** Creates an account without late or unmatched records. */
     public Account(
             String name, Kind kind, long read, long written, long filtered, long setAside, List<String> warnings) {
-        this(name, kind, read, written, filtered, setAside, warnings, 0, 0);
+        this(name, kind, read, written, filtered, setAside, warnings, 0, 0, 0);
     }
 
     /** In the order of the records' way. */
@@ -68,6 +71,6 @@ public record Account(
     }
 
     private Account with(List<String> all) {
-        return new Account(name, kind, read, written, filtered, setAside, all, late, unmatched);
+        return new Account(name, kind, read, written, filtered, setAside, all, late, unmatched, emptyTables);
     }
 }

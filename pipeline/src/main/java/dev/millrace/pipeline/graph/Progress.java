@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,23 +127,28 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 ofJob(job, JobFigures::failed),
                 connector.warnings(),
                 ofJob(job, figures -> figures.dropped().late()),
-                ofJob(job, figures -> figures.dropped().unmatched()));
+                ofJob(job, figures -> figures.dropped().unmatched()),
+                0);
     }
 
     private Account account(WorkerProgress.Connector connector) {
         WorkerProgress.Counts counts = connector.counts();
         boolean source = connector.type() == ConnectorType.SOURCE;
         long letters = source ? letters(connector) : 0;
+        long emptyTables = Math.min(connector.emptyTables(), counts.written() - letters);
         return new Account(
                 graph.name(connector.name()),
                 source ? Account.Kind.SOURCE : Account.Kind.SINK,
-                counts.read(),
-                counts.written() - letters,
+                counts.read() - emptyTables,
+                counts.written() - letters - emptyTables,
                 counts.filtered(),
                 counts.setAside() + letters,
                 connector.warnings().stream()
                         .map(graph.words(connector.name())::apply)
-                        .toList());
+                        .toList(),
+                0,
+                0,
+                emptyTables);
     }
 
     /** Returns the dead letters that a source has written by itself. */
@@ -188,13 +194,23 @@ public record Progress(Graph graph, WorkerProgress worker) {
         return troubles;
     }
 
+    /** Returns the sinks whose counts stand still while their database works. */
+    public Set<String> building() {
+        return worker.connectors().stream()
+                .filter(WorkerProgress.Connector::longWork)
+                .map(sink -> graph.name(sink.name()))
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the progress in one line. */
     public String line(double seconds) {
         var line = new StringBuilder();
         Map<String, Trouble> troubles = troubles();
         for (Account part : accounts()) {
             Trouble trouble = troubles.get(part.name());
-            String state = trouble == null ? "" : " (" + trouble.state().name().toLowerCase(Locale.ROOT) + ")";
+            String work = building().contains(part.name()) ? " (building tables and indexes)" : "";
+            String state =
+                    trouble == null ? work : " (" + trouble.state().name().toLowerCase(Locale.ROOT) + ")";
             line.append(String.format(Locale.ROOT, "%s %,d %s%s · ", part.name(), part.progress(), part.verb(), state));
         }
         return line.append(String.format(Locale.ROOT, "%.1f s", seconds)).toString();

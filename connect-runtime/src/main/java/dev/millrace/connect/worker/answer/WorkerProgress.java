@@ -21,6 +21,8 @@ public record WorkerProgress(
      * @param declaredTopics the topics that a source's tasks have named in their metric {@code topics}
      * @param remaining the sum of their metrics {@code records-remaining}; -1 unless all have an estimate
      * @param trouble null while its records get through
+     * @param emptyTables the records in the counts that describe an empty table, and are no rows
+     * @param longWork whether a task has set its metric {@code long-work}
      */
     public record Connector(
             String name,
@@ -32,7 +34,9 @@ public record WorkerProgress(
             List<String> warnings,
             Set<String> declaredTopics,
             long remaining,
-            @Nullable Trouble trouble) {}
+            @Nullable Trouble trouble,
+            int emptyTables,
+            boolean longWork) {}
 
     /**
      * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has

@@ -134,7 +134,9 @@ public record LocalProgress(
                         .mapToLong(TaskCounters::remaining)
                         .reduce((one, other) -> one < 0 || other < 0 ? -1 : one + other)
                         .orElse(-1),
-                statuses.trouble(plan));
+                statuses.trouble(plan),
+                ledger.emptyTables(),
+                tasks.stream().anyMatch(task -> task.vitals().doesLongWork()));
     }
 
     private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {

@@ -42,7 +42,9 @@ final class RunDisplay {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
         }
         showChanges(progress.troubles());
-        Optional<Completion> completion = finite ? Completion.of(progress) : Optional.empty();
+        boolean onlyBuilds =
+                progress.worker().sourcesAreIdle() && !progress.building().isEmpty();
+        Optional<Completion> completion = finite && !onlyBuilds ? Completion.of(progress) : Optional.empty();
         console.progress(
                 completion
                         .map(share -> bar.line(share.done(), share.total(), nowMs))

@@ -76,7 +76,8 @@ final class Summary {
                         sink ? "read" : "written",
                         part.filtered(),
                         reasons(part),
-                        part.setAside());
+                        part.setAside())
+                + (part.emptyTables() == 0 ? "" : ", " + Plural.of(part.emptyTables(), "empty table"));
     }
 
     private static String reasons(Account part) {

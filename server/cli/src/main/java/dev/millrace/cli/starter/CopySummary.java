@@ -26,7 +26,12 @@ public final class CopySummary {
         long written =
                 report.sinks().values().stream().mapToLong(Long::longValue).sum();
         long filtered = report.parts().stream().mapToLong(Account::filtered).sum();
+        long empty = report.parts().stream()
+                .filter(part -> part.kind() == Account.Kind.SINK)
+                .mapToLong(Account::emptyTables)
+                .sum();
         String rows = Plural.of(written, "row")
+                + (empty == 0 ? "" : " and " + Plural.of(empty, "empty table"))
                 + String.format(Locale.ROOT, " in %.1f s", report.seconds())
                 + (filtered == 0 ? "" : ", " + Plural.of(filtered, "row") + " filtered");
         if (report.stopped() && !report.through()) {
@@ -36,7 +41,7 @@ public final class CopySummary {
         if (report.failed() || !report.through()) {
             return "Incomplete after " + rows;
         }
-        if (written + filtered > 0) {
+        if (written + filtered + empty > 0) {
             return "Copied " + rows;
         }
         // A warning may name rows that the source has not read.

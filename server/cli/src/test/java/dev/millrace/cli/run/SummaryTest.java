@@ -40,7 +40,7 @@ class SummaryTest {
                         List.of(
                                 new Account(
                                         "files", Account.Kind.SOURCE, 1_234, 1_230, 1, 3, List.of("check the zone")),
-                                new Account("counts", Account.Kind.JOB, 5, 8, 3, 0, List.of(), 0, 1),
+                                new Account("counts", Account.Kind.JOB, 5, 8, 3, 0, List.of(), 0, 1, 0),
                                 new Account("total", Account.Kind.JOB, 1, 1, 0, 0, List.of()),
                                 new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of())),
                         Map.of("bad", 3L),
