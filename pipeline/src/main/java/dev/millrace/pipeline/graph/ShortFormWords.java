@@ -36,7 +36,7 @@ public record ShortFormWords(String connector, @Nullable String origin, Map<Stri
                     "correct the table, or correct the row and load all again (--fresh),"),
             phrase(
                     "(Cannot write to topic ([\\w.-]+): .*)the topic's max\\.message\\.bytes",
-                    "$1topics: {$2: {config: {max.message.bytes: ...}}}"),
+                    "$1topics: {$2: {config: {max.message.bytes: ...}}} with --fresh"),
             phrase("(\\.config\\.(\\S+): Invalid value .*?) for configuration \\2", "$1"),
             phrase("\\.follow: is missing", ".cursor: is missing"),
             phrase("the columns of pk\\.fields", "the key's columns"),

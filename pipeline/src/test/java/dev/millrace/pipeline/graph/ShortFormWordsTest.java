@@ -26,6 +26,9 @@ class ShortFormWordsTest {
             sources.a | reset the connector's offsets | start again with --fresh (after apply: millrace offsets reset p-a)
             sources.a | pk.fields: table t has no column a | sources.a.key: table t has no column a
             sources.a | restore cursor.column.name or start again | restore sources.a.cursor or start again
+            sources.a | sources.a.follow: is missing | sources.a.cursor: is missing
+            sources.a | Cannot write to topic t: raise the topic's max.message.bytes | Cannot write to topic t: raise topics: {t: {config: {max.message.bytes: ...}}} with --fresh
+            sinks.a   | sinks.a.config.batch.size: Invalid value x for configuration batch.size | sinks.a.config.batch.size: Invalid value x
             sinks.a   | set pk.fields. | set sinks.a.config: {pk.fields: ...}.
             sinks.a   | set auto.create=true, or not | set sinks.a.config: {auto.create: true}, or not
             sources.a | (csv.decimal.char=, and csv.thousands.char=.) | (sources.a.config: {csv.decimal.char: ',', csv.thousands.char: '.'})
