@@ -3,8 +3,10 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,6 +127,22 @@ class MessagesIT {
         assertThat(terminal.run(copy)).containsOnlyOnce("out lacks the files of an earlier run");
         assertThat(terminal.run(copy + " --fresh")).doesNotContain("warning");
         assertThat(folder.resolve("out/one.csv")).hasContent("id\n1");
+    }
+
+    @Test
+    void a_source_that_may_not_list_its_input_fails_the_copy() throws IOException {
+        HttpServer cluster = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        cluster.createContext("/", request -> {
+            request.sendResponseHeaders(403, -1);
+            request.close();
+        });
+        cluster.start();
+        try {
+            assertThat(failing("copy http://127.0.0.1:" + cluster.getAddress().getPort() + " refused.db"))
+                    .containsPattern("FROM: nothing was read: .*403");
+        } finally {
+            cluster.stop(0);
+        }
     }
 
     private static String get(String url) throws IOException {

@@ -27,11 +27,26 @@ public record Audit(Progress progress) {
     public List<Finding> all(End end, Predicate<String> compacted) {
         List<Finding> findings = new ArrayList<>(missingTopics(end.topics(), List.of()));
         findings.addAll(balance(end.counted(), new Books(compacted)));
+        progress.graph().of(Account.Kind.SOURCE).forEach(source -> unreached(source)
+                .ifPresent(findings::add));
         for (Part job : progress.graph().of(Account.Kind.JOB)) {
             Books.checkWindows(job.name(), progress.droppedAfterEnd(job.connector()))
                     .ifPresent(findings::add);
         }
         return findings;
+    }
+
+    /** A source that can't list its input makes no tasks, and so looks like one without input. */
+    private Optional<Finding> unreached(Part source) {
+        boolean hasTasks = progress.worker().sources().stream()
+                .anyMatch(task -> task.id().connector().equals(source.connector()));
+        return Optional.ofNullable(hasTasks ? null : progress.troubles().get(source.name()))
+                .map(trouble -> new Finding(
+                        source.name(),
+                        Account.Kind.SOURCE,
+                        true,
+                        "connector " + source.name() + ": nothing was read: " + trouble.cause()
+                                + "; check the address and the login"));
     }
 
     /** Checks a pipeline that still runs. A source that does not tell its topics may yet write any with its prefix. */
