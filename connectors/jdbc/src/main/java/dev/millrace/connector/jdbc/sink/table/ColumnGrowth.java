@@ -54,7 +54,7 @@ public final class ColumnGrowth {
     private final Statements statements;
     private final Engine engine;
     private final TableNotes notes;
-    private final WiderTypes types;
+    private final GrownTypes types;
     private final Map<TableName, List<TableNote>> makers = new HashMap<>();
 
     /** The tables and columns that could not grow. */
@@ -66,7 +66,7 @@ public final class ColumnGrowth {
         this.statements = statements;
         this.engine = statements.engine();
         this.notes = notes;
-        this.types = new WiderTypes(engine.dialect());
+        this.types = new GrownTypes(engine.dialect());
     }
 
     void forget() {

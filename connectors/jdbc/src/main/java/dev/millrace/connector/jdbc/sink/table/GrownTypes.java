@@ -28,7 +28,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the type to which a column grows. It holds the column's values and a new one. */
-final class WiderTypes {
+final class GrownTypes {
 
     private static final Pattern WHOLE = Pattern.compile("(?i)(TINY|SMALL|MEDIUM|BIG)?INT.*");
     private static final Map<String, Integer> BITS = Map.of("TINY", 8, "SMALL", 16, "MEDIUM", 24, "BIG", 64);
@@ -40,7 +40,7 @@ final class WiderTypes {
     private final SqlTypes types;
     private final boolean hasOnlyLongs;
 
-    WiderTypes(Dialect dialect) {
+    GrownTypes(Dialect dialect) {
         this.types = dialect.types();
         this.hasOnlyLongs = dialect instanceof SqliteDialect;
     }
