@@ -310,8 +310,10 @@ class SecuredConsoleTest extends BrowserCase {
                 secured.root().write(Map.of()).toString(),
                 "value.converter",
                 "org.apache.kafka.connect.storage.StringConverter",
-                "partition.field.name",
-                "region");
+                "transforms",
+                "flat",
+                "transforms.flat.type",
+                "org.apache.kafka.connect.transforms.Flatten$Value");
         secured.call(
                 ADMINISTRATOR, "PUT", "/connectors/refusing/config", new ObjectMapper().writeValueAsString(config));
         secured.call(
