@@ -81,11 +81,13 @@ class DrawnCopiesIT {
     }
 
     /** SQLite and JSON Lines keep the type of each value only for readers of their own kind. */
-    private static List<Copy> copies(End source, List<DrawnTable> tables, Set<End.Kind> kinds, Path ends) throws IOException { if (source.kind() != End.Kind.SQLITE && source.kind() != End.Kind.JSONL) {
+    private static List<Copy> copies(End source, List<DrawnTable> tables, Set<End.Kind> kinds, Path ends)
+            throws IOException {
+        if (source.kind() != End.Kind.SQLITE && source.kind() != End.Kind.JSONL) {
             return List.of(Copy.of(source, tables, kinds, ends));
         }
         EnumSet<End.Kind> own = EnumSet.of(source.kind());
-kinds.removeAll(own);
+        kinds.removeAll(own);
         return List.of(
                 Copy.of(source, tables, own, Files.createDirectory(ends.resolve("alone"))),
                 Copy.of(source, tables, kinds, ends));

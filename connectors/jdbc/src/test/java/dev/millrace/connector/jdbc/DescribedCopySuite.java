@@ -480,4 +480,16 @@ abstract class DescribedCopySuite {
 
         assertThat(rows("select level + 0, zip from t order by id")).containsExactly("1 10115", "400 01067");
     }
+
+    @Test
+    void a_copy_with_another_name_warns_that_rows_without_a_key_may_double() {
+        source("create table log (line varchar(9));\ninsert into log values ('a');\ncreate table unused (id SERIAL)");
+        copy.run();
+        assertThat(copy.warnings.lines()).isEmpty();
+        copy.sink.put("name", "other");
+
+        copy.write();
+
+        assertThat(copy.warnings.lines()).singleElement().asString().contains("log has no key", "they double");
+    }
 }

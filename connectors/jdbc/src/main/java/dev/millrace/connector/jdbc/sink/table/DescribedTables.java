@@ -199,6 +199,14 @@ public final class DescribedTables {
                         && note.isOfNamesake(defined.table()))) {
             // A copy with other arguments has another name. It takes over the work that the first has left.
             TableNote other = growth.maker(table.name());
+            if (other != null
+                    && other.origin().topic().equals(record.originalTopic())
+                    && table.primaryKey().isEmpty()
+                    && statements.hasRows(table.name())) {
+                LOG.warn(
+                        "Table {} has no key, and rows from a copy with other settings; if these are the same rows, they double: empty it, and start again from nothing (--fresh).",
+                        table.name());
+            }
             TableNote.Pending none = new TableNote.Pending("", List.of(), sequences(defined), List.of());
             note = new TableNote(
                     origin(wanted, record, defined),

@@ -79,8 +79,9 @@ final class Sequences {
             for (String function : isNumber ? List.of("MIN", "MAX") : List.<String>of()) {
                 handle.select("SELECT " + function + "(" + dialect.quote(column.name()) + ") FROM "
                                 + dialect.quote(table))
-                        .mapTo(BigDecimal.class)
+                        .mapTo(String.class) // SQLite's driver fails at a null decimal.
                         .findOne()
+                        .map(BigDecimal::new)
                         .ifPresent(number -> used.accept(
                                 number.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()));
             }
