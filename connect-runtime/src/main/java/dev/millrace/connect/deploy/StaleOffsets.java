@@ -1,5 +1,6 @@
 package dev.millrace.connect.deploy;
 
+import dev.millrace.connect.mirror.MirrorOffsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +35,9 @@ public final class StaleOffsets implements Predicate<Map<String, ? extends @Null
 
     @Override
     public boolean test(Map<String, ? extends @Nullable Object> partition) {
+        if (MirrorOffsets.isOwn(partition)) {
+            return false; // A mirror looks at its topics itself.
+        }
         if (established.isEmpty()) {
             return true;
         }

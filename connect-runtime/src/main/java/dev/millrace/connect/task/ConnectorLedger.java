@@ -16,6 +16,7 @@ public final class ConnectorLedger {
     private final LongAdder setAside = new LongAdder();
     private final Map<TopicPartition, PartitionLedger> partitions = new ConcurrentHashMap<>();
     private final Set<String> emptyTables = ConcurrentHashMap.newKeySet();
+    private volatile long compared;
     private final Warnings warnings = new Warnings();
     private final LongAdder restarts = new LongAdder();
     private volatile boolean endExpected;
@@ -42,6 +43,15 @@ public final class ConnectorLedger {
 
     void onSourceFiltered(int records) {
         filtered.add(records);
+    }
+
+    void onCompared(long rows) {
+        compared = rows;
+    }
+
+    /** Returns the rows that a mirror has read for its present comparison. */
+    public long compared() {
+        return compared;
     }
 
     /** Notes a record that describes the empty table of a topic. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.rows.json.SchemaHeader;
 import java.util.Optional;
 import java.util.function.Function;
@@ -143,14 +144,18 @@ public final class Converters {
         return keys.toConnectData(record.topic(), record.headers(), record.key());
     }
 
+    /** The tombstone of a mirror's keyless row passes the transformations as that row. */
     private SchemaAndValue valueIn(ConsumerRecord<byte[], byte[]> record) {
-        return values.toConnectData(record.topic(), record.headers(), record.value());
+        return values.toConnectData(
+                record.topic(),
+                record.headers(),
+                record.value() == null ? MirrorRecords.keylessRow(record) : record.value());
     }
 
     private ConnectHeaders headersIn(ConsumerRecord<byte[], byte[]> record) {
         ConnectHeaders result = new ConnectHeaders();
         for (var header : record.headers()) {
-            if (!SchemaHeader.isNamed(header.key())) {
+            if (!SchemaHeader.isNamed(header.key()) && !MirrorRecords.hides(header, record.topic())) {
                 result.add(header.key(), headers.toConnectHeader(record.topic(), header.key(), header.value()));
             }
         }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,6 +71,9 @@ final class SinkBatch {
             if (first && TableDescription.isAllOf(transformed)) {
                 settings.counters().ledger().onEmptyTable(position.topic());
             }
+            if (original.value() == null && Mirror.isKeyless(transformed) && transformed.value() != null) {
+                transformed = tombstoneWith(transformed);
+            }
             records.add(
                     !replay && transformed instanceof ConsumedRecord known
                             ? known
@@ -78,6 +82,13 @@ final class SinkBatch {
             noteGivenUp(position);
         }
         return true;
+    }
+
+    private static SinkRecord tombstoneWith(SinkRecord row) {
+        SinkRecord tombstone = row.newRecord(
+                row.topic(), row.kafkaPartition(), row.keySchema(), row.key(), null, null, row.timestamp());
+        tombstone.headers().add(Mirror.ROW, row.value(), row.valueSchema());
+        return tombstone;
     }
 
     void noteGivenUp(ConsumerRecord<byte[], byte[]> position) {

@@ -166,6 +166,13 @@ public final class Clients {
         return storageConsumer(offsetConsumerSettings(owner));
     }
 
+    /** A fetch that waits at the end of one partition delays the next. */
+    Consumer<byte[], byte[]> mirrorConsumer(Owner owner) {
+        Map<String, Object> settings = offsetConsumerSettings(owner);
+        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
+        return storageConsumer(settings);
+    }
+
     Map<String, Object> offsetConsumerSettings(Owner owner) {
         return config.consumerSettings(targetConnection(owner), consumerOverrides(owner));
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -124,8 +125,10 @@ final class OffsetRequests {
             Map<String, String> config,
             Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> changes,
             String done) {
+        Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> ofConnector = new HashMap<>(changes);
+        ofConnector.keySet().removeIf(MirrorOffsets::isOwn);
         boolean confirmed = ask(config, (plugin, resolved) -> ((SourceConnector) plugin)
-                .alterOffsets(resolved, new HashMap<>(changes)));
+                .alterOffsets(resolved, new HashMap<>(ofConnector)));
         stores.fence(connector, config);
         try (SourceOffsets offsets = stores.offsets(connector, config)) {
             offsets.write(changes);

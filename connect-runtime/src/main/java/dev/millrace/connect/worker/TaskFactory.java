@@ -2,6 +2,8 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.mirror.MirrorOffsets;
+import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
@@ -13,6 +15,8 @@ import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
 import dev.millrace.connect.task.GroupedPolls;
+import dev.millrace.connect.task.MirrorOutbox;
+import dev.millrace.connect.task.MirrorSource;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.SourceDelivery;
@@ -24,11 +28,13 @@ import dev.millrace.connect.task.TopicsInUse;
 import dev.millrace.connect.task.TransactionBoundary;
 import dev.millrace.connect.task.TransactionRequests;
 import dev.millrace.connect.task.Transformations;
+import dev.millrace.connect.task.WorkerMirrorTask;
 import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.client.AdminTopicIds;
 import dev.millrace.connect.worker.client.ClientFactory;
+import dev.millrace.connect.worker.client.MirrorTopics;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -39,9 +45,11 @@ import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
+import dev.millrace.rows.connect.Mirror;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -207,11 +215,32 @@ final class TaskFactory implements TaskThread.Parts {
             delivery = new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
         }
         thread.onAbandon(delivery::abandon);
+        thread.counters().declareRemaining(remaining(ofTask));
+        if (Mirror.isEnabled(connectorConfig)) {
+            MirrorSettings.requireFitting(
+                    connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
+            new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
+            var stored = new MirrorOffsets(offsets.all());
+            return new WorkerMirrorTask(
+                    settings,
+                    MirrorSettings.of(connectorConfig),
+                    transformations,
+                    converters,
+                    new WorkerMirrorTask.Ports(
+                            mirrorSource(taskConfig, owner, stored, ofTask),
+                            new MirrorOutbox(delivery, topics, topicsInUse(owner.task()), thread.counters(), stored),
+                            new MirrorTopics(
+                                    clients.writesElsewhere(owner)
+                                            ? held(held, clients.targetAdmin(owner))
+                                            : adminFor(owner, held),
+                                    held(held, clients.mirrorConsumer(owner))),
+                            new ScratchFile(config.jobs().stateDir()),
+                            Long.toHexString(clock.millis())));
+        }
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
         SourceContext context = new SourceContext(taskConfig, reader, asked ? requests : null, ofTask);
         thread.counters().idleOnlyWhen(caughtUp(ofTask));
         thread.counters().declareTopics(topicList(ofTask, "topics"));
-        thread.counters().declareRemaining(remaining(ofTask));
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings,
                 transformations,
@@ -233,6 +262,18 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
+    }
+
+    private MirrorSource mirrorSource(
+            Map<String, String> taskConfig, Clients.Owner owner, MirrorOffsets offsets, PluginMetrics ofTask) {
+        Map<String, String> comparing = new HashMap<>(taskConfig);
+        comparing.put(Mirror.COMPARISON, "true");
+        return new MirrorSource(
+                () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(owner.config())),
+                own -> new SourceContext(comparing, offsets, null, own),
+                ofTask,
+                caughtUp(ofTask),
+                topicList(ofTask, "topics"));
     }
 
     private static void closeAfter(WorkerTask workerTask, RuntimeException failure) {

@@ -24,7 +24,7 @@ public record Completion(long done, long total) {
         long remaining = 0;
         Map<String, Long> written = new HashMap<>();
         for (WorkerProgress.Connector source : sources) {
-            if (source.remaining() < 0) {
+            if (source.remaining() < 0 || source.compared() > 0) {
                 return Optional.empty();
             }
             read += source.counts().read() - source.counts().underWay();

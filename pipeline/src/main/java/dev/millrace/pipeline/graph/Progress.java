@@ -208,7 +208,12 @@ public record Progress(Graph graph, WorkerProgress worker) {
         Map<String, Trouble> troubles = troubles();
         for (Account part : accounts()) {
             Trouble trouble = troubles.get(part.name());
-            String work = building().contains(part.name()) ? " (building tables and indexes)" : "";
+            long compared = worker.connectors().stream()
+                    .filter(source -> graph.name(source.name()).equals(part.name()))
+                    .mapToLong(WorkerProgress.Connector::compared)
+                    .sum();
+            String comparison = compared == 0 ? "" : String.format(Locale.ROOT, " (comparing %,d rows)", compared);
+            String work = building().contains(part.name()) ? " (building tables and indexes)" : comparison;
             String state =
                     trouble == null ? work : " (" + trouble.state().name().toLowerCase(Locale.ROOT) + ")";
             line.append(String.format(Locale.ROOT, "%s %,d %s%s · ", part.name(), part.progress(), part.verb(), state));

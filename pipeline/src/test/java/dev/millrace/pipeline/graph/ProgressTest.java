@@ -17,7 +17,19 @@ class ProgressTest {
     void counts_no_row_for_an_empty_table_and_shows_long_work() {
         var counts = new WorkerProgress.Counts(5, 0, 0, 0, Map.of(), Map.of());
         var sink = new WorkerProgress.Connector(
-                "db", ConnectorType.SINK, RunState.RUNNING, true, null, counts, List.of(), Set.of(), -1, null, 2, true);
+                "db",
+                ConnectorType.SINK,
+                RunState.RUNNING,
+                true,
+                null,
+                counts,
+                List.of(),
+                Set.of(),
+                -1,
+                null,
+                2,
+                true,
+                0);
         var progress = new Progress(
                 new Graph("p", List.of(), new Pipeline.Errors(false, List.of())),
                 new WorkerProgress(List.of(sink), List.of(), List.of(), List.of()));

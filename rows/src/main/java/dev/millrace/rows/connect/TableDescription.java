@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Header;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TableDescription(Schema columns, List<String> key) {
 
-    private static final String HEADER = "__table.definition";
+    public static final String HEADER = "__table.definition";
 
     /** Also keeps header converters from reading the text as a value of another type. */
     private static final String KEY = "key";
@@ -127,6 +128,13 @@ public record TableDescription(Schema columns, List<String> key) {
     public static @Nullable TableDescription of(ConnectRecord<?> record) throws ValueException {
         String text = HeaderText.of(record, HEADER);
         return text == null ? null : parse(text);
+    }
+
+    /** Returns a row of nulls, without a key, for the record that stands for an empty table. */
+    public static <R extends ConnectRecord<R>> R blankRow(R record) throws ValueException {
+        Schema columns = Objects.requireNonNull(of(record)).columns();
+        return record.newRecord(
+                record.topic(), record.kafkaPartition(), null, null, columns, new Struct(columns), record.timestamp());
     }
 
     /** Reads the result of {@link #text}. */

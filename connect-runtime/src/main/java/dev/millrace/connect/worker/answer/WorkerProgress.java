@@ -23,6 +23,7 @@ public record WorkerProgress(
      * @param trouble null while its records get through
      * @param emptyTables the records in the counts that describe an empty table, and are no rows
      * @param longWork whether a task has set its metric {@code long-work}
+     * @param compared the rows that a mirror has read for its present comparison
      */
     public record Connector(
             String name,
@@ -36,7 +37,8 @@ public record WorkerProgress(
             long remaining,
             @Nullable Trouble trouble,
             int emptyTables,
-            boolean longWork) {}
+            boolean longWork,
+            long compared) {}
 
     /**
      * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.definition;
 
+import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.plan.StartAfter;
 import java.util.Map;
@@ -12,7 +13,8 @@ import org.apache.kafka.common.config.ConfigDef;
  */
 public final class OwnSettings {
 
-    private static final ConfigDef DEFINITION = StartAfter.define(RestartPolicy.define(new ConfigDef()));
+    private static final ConfigDef DEFINITION =
+            MirrorSettings.define(StartAfter.define(RestartPolicy.define(new ConfigDef())));
 
     private OwnSettings() {}
 

@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.SourceContext;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
+import dev.millrace.rows.connect.Mirror;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,6 +69,7 @@ final class SourceSample {
         this.plugin = plugins.connectorToRun(config);
         this.config = new HashMap<>(config);
         this.count = count;
+        this.config.remove(Mirror.ENABLE);
         if (FILE_SOURCES.matcher(plugin.className()).matches()) {
             this.config.keySet().removeAll(FILE_WRITES);
         }

@@ -136,7 +136,8 @@ public record LocalProgress(
                         .orElse(-1),
                 statuses.trouble(plan),
                 ledger.emptyTables(),
-                tasks.stream().anyMatch(task -> task.vitals().doesLongWork()));
+                tasks.stream().anyMatch(task -> task.vitals().doesLongWork()),
+                ledger.compared());
     }
 
     private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {

@@ -1,0 +1,132 @@
+package dev.millrace.connect.mirror;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows to send and the records to delete. Rows and records become fingerprints, which a sort brings together: by their key,
+ * or without one by their value. Each has a place, a number that grows in the order of its kind.
+ */
+final class Difference {
+
+    /** In place of the record that a row replaces. */
+    static final long NONE = -1;
+
+    // The parts of a fingerprint, after two of its identity.
+    private static final int COPY = 2;
+    private static final int PLACE = 3;
+    private static final int VALUE = 4;
+
+    /** As {@link #COPY}, sorts the rows before the records. Those of equal keyless rows have the hash of their made-up key there. */
+    private static final long ROW = Long.MIN_VALUE;
+
+    /** As {@link #VALUE}. */
+    private static final long TOMBSTONE = 0;
+
+    private final MessageDigest digest = newDigest();
+    private final ExternalSort fingerprints;
+    private final ExternalSort sends;
+    private final ExternalSort deletes;
+    private ExternalSort.@Nullable Cursor sorted;
+
+    // Of the present identity.
+    private long[] lastRow = {};
+    private long rows;
+    private long delivered;
+    private long replaced = NONE;
+
+    Difference(Scratch scratch, ExternalSort.Limits limits) {
+        fingerprints = new ExternalSort(scratch, VALUE + 1, limits);
+        sends = new ExternalSort(scratch, 3, limits);
+        deletes = new ExternalSort(scratch, 2, limits);
+    }
+
+    /** The texts of users must not be able to hide each other. */
+    static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("each JDK has it", e);
+        }
+    }
+
+    /** Adds a row of the table. Of several with one key, the last one counts. */
+    void addRow(long place, byte @Nullable [] key, byte[] value) {
+        add(key == null ? value : key, key == null, ROW, place, hash(value));
+    }
+
+    /** @param keylessRow the row that a record with a made-up key adds or deletes */
+    void addRecord(long place, byte[] key, byte @Nullable [] value, byte @Nullable [] keylessRow) {
+        add(
+                keylessRow == null ? key : keylessRow,
+                keylessRow != null,
+                keylessRow == null ? 0 : hash(key),
+                place,
+                value == null ? TOMBSTONE : hash(value));
+    }
+
+    private void add(byte[] identity, boolean isKeyless, long copy, long place, long value) {
+        ByteBuffer id = ByteBuffer.wrap(digest.digest(identity));
+        fingerprints.add(id.getLong(), (id.getLong() << 1) | (isKeyless ? 1 : 0), copy, place, value);
+    }
+
+    /** Returns an odd number, so neither {@link #ROW} nor {@link #TOMBSTONE}. */
+    private long hash(byte[] bytes) {
+        return ByteBuffer.wrap(digest.digest(bytes)).getLong() | 1;
+    }
+
+    /** Compares the next fingerprints, after all are added. Returns whether more are left. */
+    boolean compare(int count) {
+        ExternalSort.Cursor all = sorted == null ? fingerprints.sorted() : sorted;
+        sorted = all;
+        for (int i = 0; i < count && all.hasNext(); i++) {
+            long[] print = all.next();
+            int sameParts = all.hasNext() ? Arrays.mismatch(print, all.peek()) : 0;
+            boolean isKeyless = (print[1] & 1) == 1;
+            if (print[COPY] == ROW) {
+                lastRow = print;
+                rows = isKeyless ? rows + 1 : 1;
+            } else if (sameParts <= COPY) {
+                onLastRecordOfKey(print, isKeyless);
+            }
+            if (sameParts < COPY) {
+                onEndOfIdentity();
+            }
+        }
+        return all.hasNext();
+    }
+
+    private void onLastRecordOfKey(long[] record, boolean isKeyless) {
+        replaced = isKeyless ? NONE : record[PLACE];
+        if (record[VALUE] == TOMBSTONE) {
+            return;
+        }
+        if (delivered == rows) {
+            deletes.add(record[PLACE], rows);
+        } else if (record[VALUE] == lastRow[VALUE]) {
+            delivered++;
+        }
+    }
+
+    private void onEndOfIdentity() {
+        if (delivered < rows) {
+            sends.add(lastRow[PLACE], rows - delivered, replaced);
+        }
+        rows = 0;
+        delivered = 0;
+        replaced = NONE;
+    }
+
+    /** Returns for each record to delete its place, and the number of equal rows that stay. */
+    ExternalSort.Cursor deletes() {
+        return deletes.sorted();
+    }
+
+    /** Returns for each row to send its place, the number of its copies, and the place of the record that it replaces. */
+    ExternalSort.Cursor sends() {
+        return sends.sorted();
+    }
+}

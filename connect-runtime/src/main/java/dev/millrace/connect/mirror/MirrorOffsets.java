@@ -1,0 +1,81 @@
+package dev.millrace.connect.mirror;
+
+import dev.millrace.rows.connect.Mirror;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The source offsets of a mirror. That of a topic has the digest of the snapshot that the topic equals, which spares an unchanged
+ * table its comparison. Each change clears it, in the same transaction. Without offsets, a mirror only compares more. Thread-safe.
+ */
+public final class MirrorOffsets implements OffsetStorageReader {
+
+    private static final String DIGEST = "digest";
+    private static final String KEY = "key";
+
+    private final Map<Map<String, ?>, Map<String, ?>> own = new ConcurrentHashMap<>();
+    private final boolean wasPlainSource;
+
+    public MirrorOffsets(Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> stored) {
+        stored.forEach((partition, offset) -> {
+            if (isOwn(partition)) {
+                own.put(partition, offset);
+            }
+        });
+        wasPlainSource = own.size() < stored.size();
+    }
+
+    public static boolean isOwn(@Nullable Map<String, ? extends @Nullable Object> partition) {
+        return partition != null && partition.containsKey(Mirror.PARTITION);
+    }
+
+    public boolean wasPlainSource() {
+        return wasPlainSource;
+    }
+
+    /** Returns the topics that the mirror has written. */
+    public List<String> topics() {
+        return own.entrySet().stream()
+                .filter(each -> each.getValue().containsKey(DIGEST))
+                .map(each -> String.valueOf(each.getKey().get(Mirror.PARTITION)))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the record that carries a topic's offset. */
+    static SourceRecord ofTopic(String topic, String key, String digest) {
+        return new SourceRecord(Map.of(Mirror.PARTITION, topic), Map.of(KEY, key, DIGEST, digest), topic, null, null);
+    }
+
+    /** Returns the columns of the key that a topic's rows have had; empty text if they are not known. */
+    String key(String topic) {
+        return own.getOrDefault(Map.of(Mirror.PARTITION, topic), Map.of()).get(KEY) instanceof String key ? key : "";
+    }
+
+    public boolean has(SourceRecord offset) {
+        return offset.sourceOffset().equals(own.get(offset.sourcePartition()));
+    }
+
+    public void put(SourceRecord offset) {
+        own.put(offset.sourcePartition(), offset.sourceOffset());
+    }
+
+    @Override
+    public <T> @Nullable Map<String, Object> offset(Map<String, T> partition) {
+        Map<String, ?> offset = own.get(partition);
+        return offset == null ? null : new HashMap<>(offset);
+    }
+
+    @Override
+    public <T> Map<Map<String, T>, Map<String, Object>> offsets(Collection<Map<String, T>> partitions) {
+        Map<Map<String, T>, Map<String, Object>> found = new HashMap<>();
+        partitions.forEach(partition -> found.computeIfAbsent(partition, this::offset));
+        return found;
+    }
+}

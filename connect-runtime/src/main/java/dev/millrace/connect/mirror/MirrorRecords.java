@@ -1,0 +1,104 @@
+package dev.millrace.connect.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.TableDescription;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the headers of a mirror's records. A job may pass headers on to its results, so those that change a record's
+ * meaning name the topic in which they hold.
+ */
+public final class MirrorRecords {
+
+    /** Names the connector, which deletes only its own rows. */
+    private static final String OWNER = "__mirror";
+
+    private final Header owner;
+    private final boolean ownsUnmarked;
+    private final Function<String, ProducerRecord<byte[], byte[]>> newKey;
+
+    /**
+     * @param ownsUnmarked whether the connector has run as a plain source before
+     * @param newKey returns a record of a topic with a key that no other has had, and the headers of its converter
+     */
+    public MirrorRecords(
+            String connector, boolean ownsUnmarked, Function<String, ProducerRecord<byte[], byte[]>> newKey) {
+        this.owner = new RecordHeader(OWNER, connector.getBytes(UTF_8));
+        this.ownsUnmarked = ownsUnmarked;
+        this.newKey = newKey;
+    }
+
+    /** @param partition that of the key's last record, behind which the row must stay; null for a new key */
+    public ProducerRecord<byte[], byte[]> row(ProducerRecord<byte[], byte[]> row, @Nullable Integer partition) {
+        ProducerRecord<byte[], byte[]> keyed = row.key() == null ? newKey.apply(row.topic()) : row;
+        var record =
+                new ProducerRecord<>(row.topic(), partition, row.timestamp(), keyed.key(), row.value(), row.headers());
+        record.headers().add(owner);
+        if (row.key() == null) {
+            keyed.headers().forEach(record.headers()::add);
+            record.headers().add(Mirror.KEYLESS, row.topic().getBytes(UTF_8));
+        } else if (partition != null) {
+            record.headers().add(Mirror.REPLACES, row.topic().getBytes(UTF_8));
+        }
+        return record;
+    }
+
+    /** The headers of the row name its table, its key's column and its schemas. */
+    ProducerRecord<byte[], byte[]> tombstone(ConsumerRecord<byte[], byte[]> row, long equalRows) {
+        // A sink may compute a column from the time of a row, and must find that row again.
+        Long timestamp = isKeyless(row) && row.timestamp() >= 0 ? row.timestamp() : null;
+        var record = new ProducerRecord<byte[], byte[]>(
+                row.topic(), row.partition(), timestamp, row.key(), null, row.headers());
+        record.headers().remove(TableDescription.HEADER).remove(OWNER).add(owner);
+        if (isKeyless(row)) {
+            record.headers()
+                    .add(Mirror.ROW, Base64.getEncoder().encode(row.value()))
+                    .add(Mirror.EQUAL_ROWS, Long.toString(equalRows).getBytes(UTF_8));
+        }
+        return record;
+    }
+
+    boolean owns(ConsumerRecord<byte[], byte[]> record) {
+        Header mark = record.headers().lastHeader(OWNER);
+        return record.key() != null && (mark == null ? ownsUnmarked : Arrays.equals(mark.value(), owner.value()));
+    }
+
+    /** Returns the row that a record with a made-up key adds or deletes; null for any other record. */
+    public static byte @Nullable [] keylessRow(ConsumerRecord<byte[], byte[]> record) {
+        if (!isKeyless(record)) {
+            return null;
+        }
+        Header deleted = record.headers().lastHeader(Mirror.ROW);
+        return record.value() != null || deleted == null
+                ? record.value()
+                : Base64.getDecoder().decode(deleted.value());
+    }
+
+    private static boolean isKeyless(ConsumerRecord<byte[], byte[]> record) {
+        Header header = record.headers().lastHeader(Mirror.KEYLESS);
+        return header != null && names(header, record.topic());
+    }
+
+    /** Returns whether a header of a topic's record is no business of a sink, as it stands. */
+    public static boolean hides(Header header, String topic) {
+        return header.key().startsWith(OWNER)
+                && switch (header.key()) {
+                    case OWNER, Mirror.ROW -> true;
+                    case Mirror.KEYLESS, Mirror.REPLACES -> !names(header, topic);
+                    default -> false;
+                };
+    }
+
+    private static boolean names(Header header, String topic) {
+        return Arrays.equals(header.value(), topic.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.millrace.connect.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that one reading has found for a topic, as they would be sent. They wait in a file, in blocks. */
+public final class Snapshot {
+
+    private static final int BLOCK_BYTES = 256 << 10;
+    private static final int ROW_OVERHEAD_BYTES = 16;
+    private static final long NO_TIMESTAMP = -1;
+
+    private final String topic;
+    private final Scratch scratch;
+    private final MessageDigest digest = Difference.newDigest();
+    private final List<Long> blocks = new ArrayList<>();
+
+    private BinaryOutput open = new BinaryOutput();
+    private long openBytes;
+
+    /** Most rows have the headers of the row before. */
+    private @Nullable Headers lastHeaders;
+
+    /** @param scratch may serve several snapshots */
+    public Snapshot(String topic, Scratch scratch) {
+        this.topic = topic;
+        this.scratch = scratch;
+    }
+
+    public String topic() {
+        return topic;
+    }
+
+    /** Adds a row to the {@link #digest} only. */
+    public void note(ProducerRecord<byte[], byte[]> row) {
+        digest.update(ByteBuffer.allocate(2 * Integer.BYTES)
+                .putInt(row.key() == null ? -1 : row.key().length)
+                .putInt(row.value().length)
+                .array());
+        if (row.key() != null) {
+            digest.update(row.key());
+        }
+        digest.update(row.value());
+    }
+
+    /** Returns a text that only the same rows in the same order have. Call it once. */
+    public String digest() {
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    public void add(ProducerRecord<byte[], byte[]> row) {
+        note(row);
+        write(row.key());
+        write(row.value());
+        open.writeLong(Objects.requireNonNullElse(row.timestamp(), NO_TIMESTAMP));
+        boolean hasOtherHeaders = !row.headers().equals(lastHeaders);
+        open.writeBoolean(hasOtherHeaders);
+        if (hasOtherHeaders) {
+            for (Header header : row.headers()) {
+                write(header.key().getBytes(UTF_8));
+                write(header.value());
+            }
+            write(null);
+            lastHeaders = row.headers();
+        }
+        openBytes += ROW_OVERHEAD_BYTES;
+        if (openBytes >= BLOCK_BYTES) {
+            flush();
+        }
+    }
+
+    private void write(byte @Nullable [] bytes) {
+        open.writeBoolean(bytes != null);
+        if (bytes != null) {
+            open.writeBytes(bytes);
+            openBytes += bytes.length;
+        }
+    }
+
+    /** Moves the rows in memory to the file. */
+    public void flush() {
+        if (openBytes > 0) {
+            blocks.add(scratch.append(open.toBytes()));
+            open = new BinaryOutput();
+            openBytes = 0;
+            lastHeaders = null;
+        }
+    }
+
+    int blockCount() {
+        flush();
+        return blocks.size();
+    }
+
+    /** Returns the rows of a block. */
+    List<ProducerRecord<byte[], byte[]>> read(int block) {
+        var input = new BinaryInput(scratch.read(blocks.get(block)), 0);
+        List<ProducerRecord<byte[], byte[]>> rows = new ArrayList<>();
+        Headers headers = new RecordHeaders();
+        try {
+            while (input.remaining() > 0) {
+                byte[] key = readBytes(input);
+                byte[] value = readBytes(input);
+                long timestamp = input.readLong();
+                if (input.readBoolean()) {
+                    headers = new RecordHeaders();
+                    for (byte[] name = readBytes(input); name != null; name = readBytes(input)) {
+                        headers.add(new String(name, UTF_8), readBytes(input));
+                    }
+                }
+                rows.add(new ProducerRecord<>(
+                        topic, null, timestamp == NO_TIMESTAMP ? null : timestamp, key, value, headers));
+            }
+        } catch (ValueException e) {
+            throw new ConnectException(
+                    "The temporary file with the rows of " + topic + " is damaged; check the disk", e);
+        }
+        return rows;
+    }
+
+    private static byte @Nullable [] readBytes(BinaryInput input) throws ValueException {
+        return input.readBoolean() ? input.readBytes() : null;
+    }
+}

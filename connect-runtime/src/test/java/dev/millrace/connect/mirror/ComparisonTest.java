@@ -1,0 +1,250 @@
+package dev.millrace.connect.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ComparisonTest {
+
+    private static final ExternalSort.Limits TINY = new ExternalSort.Limits(7, 3);
+
+    private final Topic topic = new Topic();
+    private final Blocks scratch = new Blocks();
+    private final MirrorOffsets offsets = new MirrorOffsets(Map.of());
+    private int keys;
+    private MirrorRecords records = records("mirror", false);
+
+    private MirrorRecords records(String connector, boolean ownsUnmarked) {
+        return new MirrorRecords(
+                connector, ownsUnmarked, name -> new ProducerRecord<>(name, ("#" + keys++).getBytes(UTF_8), null));
+    }
+
+    /** Takes KEY=VALUE, or a value alone. */
+    private static ProducerRecord<byte[], byte[]> row(String text) {
+        int sign = text.indexOf('=');
+        return new ProducerRecord<>(
+                "t", sign < 0 ? null : text.substring(0, sign).getBytes(UTF_8), text.getBytes(UTF_8));
+    }
+
+    private static String text(ProducerRecord<byte[], byte[]> change) {
+        return change.value() == null ? "-" + new String(change.key(), UTF_8) : new String(change.value(), UTF_8);
+    }
+
+    private List<ProducerRecord<byte[], byte[]>> compare(List<String> rows) {
+        var snapshot = new Snapshot("t", scratch);
+        for (int i = 0; i < rows.size(); i++) {
+            snapshot.add(row(rows.get(i)));
+            if (i % 9 == 0) {
+                snapshot.flush();
+            }
+        }
+        List<ProducerRecord<byte[], byte[]>> changes = new ArrayList<>();
+        var comparison = new Comparison(snapshot, topic, new Difference(scratch, TINY), records, changes::add);
+        while (comparison.step()) {}
+        return changes;
+    }
+
+    /** @param read the topics that the source names at its end; null if it fails before */
+    private List<String> round(List<String> read, String... rows) {
+        List<String> changes = new ArrayList<>();
+        var round = new Round(topic, scratch, offsets, records, (offset, record) -> {
+            offsets.put(offset);
+            if (record != null) {
+                topic.append(record);
+                changes.add(text(record));
+            }
+        });
+        Stream.of(rows)
+                .map(ComparisonTest::row)
+                .forEach(row -> round.add(new SourceRecord(null, null, "t", null, row.key(), null, row.value()), row));
+        if (read != null) {
+            round.endReading(read);
+            while (round.step()) {}
+        }
+        return changes;
+    }
+
+    private List<String> round(String... rows) {
+        return round(List.of("t"), rows);
+    }
+
+    @Test
+    void only_the_changes_are_sent_and_the_tombstones_first() {
+        assertThat(round("1=bolt", "2=nut", "3=washer")).hasSize(3);
+        assertThat(round("4=pin", "3=washer", "1=long bolt")).containsExactly("-2", "4=pin", "1=long bolt");
+        assertThat(round()).containsExactlyInAnyOrder("-1", "-3", "-4");
+    }
+
+    @Test
+    void an_unchanged_table_does_not_read_its_topic() {
+        round("1=bolt", "nut");
+        assertThat(round("1=bolt", "nut")).isEmpty();
+        assertThat(topic.partition).isNull();
+    }
+
+    @Test
+    void a_source_that_fails_or_lacks_the_table_changes_nothing() {
+        round("1=bolt", "2=nut");
+        assertThat(round((List<String>) null, "1=bo")).isEmpty();
+        assertThat(round(List.of())).isEmpty();
+    }
+
+    @Test
+    void a_table_that_has_lost_its_key_is_refused_before_any_delete() {
+        round("1=bolt");
+        assertThatThrownBy(() -> round("bolt")).hasMessageContaining("The key of t has changed");
+        assertThat(topic.log).hasSize(1);
+    }
+
+    @Test
+    void a_first_load_continues_after_a_failure() {
+        assertThat(round((List<String>) null, "a", "a")).hasSize(2);
+        assertThat(round("a", "a", "a", "b")).containsExactly("a", "b");
+    }
+
+    @Test
+    void the_rows_of_other_writers_stay_but_not_those_of_the_same_source_as_a_plain_one() {
+        topic.append(row("1=plain"));
+        topic.append(records("other", false).row(row("2=other"), null));
+        assertThat(round("3=own")).containsExactly("3=own");
+        records = records("mirror", true);
+        assertThat(round()).containsExactlyInAnyOrder("-1", "-3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void the_topic_equals_any_table_through_kills_and_compactions(int seed) {
+        Random random = new Random(seed);
+        for (int day = 0; day < 60; day++) {
+            List<String> rows = Stream.generate(
+                            () -> (random.nextBoolean() ? random.nextInt(40) + "=" : "") + random.nextInt(4))
+                    .limit(random.nextInt(90))
+                    .toList();
+            List<ProducerRecord<byte[], byte[]>> changes = compare(rows);
+            if (random.nextInt(3) == 0) {
+                changes.stream().limit(random.nextInt(changes.size() + 1)).forEach(topic::append);
+                continue;
+            }
+            changes.forEach(topic::append);
+            if (random.nextBoolean()) {
+                topic.log.retainAll(topic.lastOfEachKey());
+            }
+
+            Map<Object, String> table = new HashMap<>();
+            rows.forEach(row -> table.put(row.contains("=") ? row.substring(0, row.indexOf('=')) : new Object(), row));
+            assertThat(topic.lastOfEachKey())
+                    .filteredOn(record -> record.value() != null)
+                    .map(record -> new String(record.value(), UTF_8))
+                    .as("day %d", day)
+                    .containsExactlyInAnyOrderElementsOf(table.values());
+            assertThat(compare(rows)).isEmpty();
+        }
+    }
+
+    @Test
+    void the_sort_merges_runs_of_many_blocks() {
+        var sort = new ExternalSort(scratch, 1, new ExternalSort.Limits(600, 3));
+        long[] numbers = new Random(1).longs(10_000).toArray();
+        Arrays.stream(numbers).forEach(sort::add);
+
+        ExternalSort.Cursor sorted = sort.sorted();
+
+        assertThat(LongStream.generate(() -> sorted.next()[0])
+                        .limit(numbers.length)
+                        .toArray())
+                .isEqualTo(Arrays.stream(numbers).sorted().toArray());
+        assertThat(sorted.hasNext()).isFalse();
+    }
+
+    private static final class Blocks implements Scratch {
+
+        private final Map<Long, byte[]> blocks = new HashMap<>();
+        private long end;
+
+        @Override
+        public long append(byte[] block) {
+            long position = end;
+            blocks.put(position, block);
+            end = Scratch.after(position, block);
+            return position;
+        }
+
+        @Override
+        public byte[] read(long position) {
+            return blocks.get(position);
+        }
+
+        @Override
+        public void close() {
+            blocks.clear();
+        }
+    }
+
+    /** Has three partitions, and a gap after each record. New keys go to them in turn. */
+    private static final class Topic implements TopicReader {
+
+        final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
+        TopicPartition partition;
+        private long end;
+        private long position;
+
+        void append(ProducerRecord<byte[], byte[]> sent) {
+            var record = new ConsumerRecord<>(
+                    "t", Objects.requireNonNullElse(sent.partition(), (int) end % 3), end, sent.key(), sent.value());
+            sent.headers().forEach(record.headers()::add);
+            log.add(record);
+            end += 2;
+        }
+
+        Collection<ConsumerRecord<byte[], byte[]>> lastOfEachKey() {
+            Map<String, ConsumerRecord<byte[], byte[]>> last = new HashMap<>();
+            log.forEach(record -> last.put(record.partition() + "/" + new String(record.key(), UTF_8), record));
+            return Set.copyOf(last.values());
+        }
+
+        @Override
+        public List<Long> ends(String name) {
+            return List.of(end, end, end);
+        }
+
+        @Override
+        public void seek(TopicPartition next, long offset) {
+            partition = next;
+            position = offset;
+        }
+
+        @Override
+        public List<ConsumerRecord<byte[], byte[]>> poll() {
+            var next = log.stream()
+                    .filter(record -> record.partition() == partition.partition() && record.offset() >= position)
+                    .limit(20)
+                    .toList();
+            position = next.isEmpty() ? end : next.get(next.size() - 1).offset() + 1;
+            return next;
+        }
+
+        @Override
+        public long position() {
+            return position;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.millrace.rows.connect;
+
+import java.util.Map;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.errors.ConnectException;
+
+/**
+ * The words between the worker that runs a mirror and the plugins at both ends. For each comparison, the worker starts a new task of
+ * the source, without offsets. That task must return all rows or fail, and name its tables' topics in its metric {@code topics}.
+ */
+public final class Mirror {
+
+    /** The setting that makes a source a mirror. */
+    public static final String ENABLE = "mirror.enable";
+
+    /** The setting that the worker adds for the task of a comparison. */
+    public static final String COMPARISON = "mirror.comparison";
+
+    /** The key of the source partitions whose offsets outlast a comparison. A task stores one by a record without a topic. */
+    public static final String PARTITION = "__mirror";
+
+    /** The header of a row whose key the worker has made up, since its table has none. */
+    public static final String KEYLESS = "__mirror.keyless";
+
+    /** The header of a row whose key has had another row before. */
+    public static final String REPLACES = "__mirror.replaces";
+
+    /** The header of a keyless row's tombstone with that row, as a sink has got it. */
+    public static final String ROW = "__mirror.row";
+
+    /** The header of such a tombstone with the number of equal rows that stay. A reader may never have got the deleted one. */
+    public static final String EQUAL_ROWS = "__mirror.equal.rows";
+
+    private Mirror() {}
+
+    /**
+     * Returns whether a task reads for a comparison.
+     *
+     * @throws ConnectException on a worker that would run a mirror as a plain source
+     */
+    public static boolean compares(Map<String, String> taskSettings) {
+        boolean compares = taskSettings.containsKey(COMPARISON);
+        if (!compares && isEnabled(taskSettings)) {
+            throw new ConnectException(
+                    ENABLE + " needs a worker of Millrace, which compares the rows; run the source there");
+        }
+        return compares;
+    }
+
+    public static boolean isEnabled(Map<String, ?> settings) {
+        return String.valueOf(settings.get(ENABLE)).strip().equalsIgnoreCase("true");
+    }
+
+    public static boolean isKeyless(ConnectRecord<?> record) {
+        return record.headers().lastWithName(KEYLESS) != null;
+    }
+}
