@@ -1,7 +1,9 @@
 package dev.millrace.connector.elasticsearch;
 
+import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
+import dev.millrace.connector.elasticsearch.source.IndexLookup;
 import dev.millrace.connector.elasticsearch.source.Page;
 import dev.millrace.connector.elasticsearch.source.ReadingThread;
 import dev.millrace.connector.elasticsearch.source.ShardReader;
@@ -10,14 +12,17 @@ import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.connect.Mirror;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.TransactionContext;
@@ -52,9 +57,11 @@ public final class ElasticsearchSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
+        boolean compares = Mirror.compares(settings);
+        List<Shard> shards = compares ? presentShards(config) : config.shards();
         Rest rest = new Rest(config.connection());
         Warnings warnings = new Warnings();
-        List<ShardReader> readers = config.shards().stream()
+        List<ShardReader> readers = shards.stream()
                 .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
         ReadingThread reading = new ReadingThread(
@@ -64,11 +71,25 @@ public final class ElasticsearchSourceTask extends SourceTask {
                 warnings,
                 Contact.shownIn(() -> context.pluginMetrics()));
         running = new Running(rest, reading, context.transactionContext());
-        registerMetric(reading);
+        registerMetrics(
+                reading,
+                compares ? shards.stream().map(config::topic).distinct().collect(Collectors.joining(",")) : "");
         reading.start();
     }
 
-    private void registerMetric(ReadingThread reading) {
+    /** The connector's list may be a minute old, and a mirror would delete the documents of a shard that it lacks. */
+    private static List<Shard> presentShards(ElasticsearchSourceConfig config) {
+        try (Rest lookup = new Rest(config.connection())) {
+            return new IndexLookup(lookup, config.indexes()).findWhole();
+        } catch (IOException e) {
+            String message = "the indexes can't be listed: " + e.getMessage();
+            throw e instanceof RefusedException refused && !refused.isTemporary()
+                    ? new ConnectException(message, e)
+                    : new RetriableException(message, e);
+        }
+    }
+
+    private void registerMetrics(ReadingThread reading, String topics) {
         try {
             PluginMetrics metrics = context.pluginMetrics();
             if (metrics != null) {
@@ -76,6 +97,9 @@ public final class ElasticsearchSourceTask extends SourceTask {
                         metrics.metricName(
                                 "caught-up", "1 when all shards are read to their end, else 0.", new LinkedHashMap<>()),
                         (Gauge<Integer>) (config, nowMs) -> reading.isCaughtUp() ? 1 : 0);
+                metrics.addMetric(
+                        metrics.metricName("topics", "The topics of a mirror, with commas.", new LinkedHashMap<>()),
+                        (Gauge<String>) (config, nowMs) -> topics);
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");

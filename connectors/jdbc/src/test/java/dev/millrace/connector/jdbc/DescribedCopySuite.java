@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -17,11 +18,15 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -454,6 +459,37 @@ abstract class DescribedCopySuite {
     }
 
     @Test
+    void a_mirror_deletes_just_one_of_the_equal_rows_of_a_table_without_a_key() {
+        source(
+                "create table t (page varchar(9), code char(4), part float4, price decimal(8, 2), seen timestamp(3), flag boolean, doc json, gap int)");
+        Stream.of("a", "A", "A")
+                .forEach(page -> source("insert into t values ('" + page
+                        + "', 'x', 9.8, 1.50, '2024-03-01 10:00:00.123', true, '{\"b\": 1, \"a\": [2]}', null)"));
+        copy.run();
+        SinkRecord upper = copy.topics.get("t").get(2);
+        IntConsumer delete = equalRows -> {
+            copy.add(
+                    "t",
+                    Schema.STRING_SCHEMA,
+                    "made up",
+                    null,
+                    null,
+                    new ConnectHeaders()
+                            .addString(Mirror.KEYLESS, "t")
+                            .add(Mirror.ROW, upper.value(), upper.valueSchema())
+                            .addInt(Mirror.EQUAL_ROWS, equalRows));
+            copy.write();
+        };
+
+        delete.accept(1);
+        assertThat(rows("select page from t")).containsExactlyInAnyOrder("a", "A");
+        delete.accept(1); // Of a row that compaction has removed before this sink read it.
+        assertThat(rows("select page from t")).containsExactlyInAnyOrder("a", "A");
+        delete.accept(0);
+        assertThat(rows("select page from t")).containsExactly("a");
+    }
+
+    @Test
     void the_columns_of_an_emptied_table_still_grow() {
         copy.add("t", 1, Schema.INT32_SCHEMA, 7).write();
         target("delete from t");
@@ -491,5 +527,18 @@ abstract class DescribedCopySuite {
         copy.write();
 
         assertThat(copy.warnings.lines()).singleElement().asString().contains("log has no key", "they double");
+    }
+
+    @Test
+    void the_foreign_keys_of_a_copy_pass_no_delete_of_a_mirror_on() {
+        source(SHOP);
+        copy.run();
+        SinkRecord second = copy.topics.get("customers").get(1);
+
+        copy.add("customers", second.keySchema(), second.key(), null, null, second.headers());
+        copy.write();
+
+        assertThat(rows("select id from customers")).containsExactly("1");
+        assertThat(rows("select id from orders")).hasSize(3);
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
@@ -25,7 +26,23 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Trans
 
     @Override
     public @Nullable R apply(R record) {
-        return TableDescription.isAllOf(record) || condition.test(record, true) ? record : null;
+        if (TableDescription.isAllOf(record) || condition.test(record, true)) {
+            return record;
+        }
+        if (record.value() == null || record.headers().lastWithName(Mirror.REPLACES) == null) {
+            return null;
+        }
+        // The version of a mirror's row before this one may have passed.
+        R tombstone = record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                record.keySchema(),
+                record.key(),
+                null,
+                null,
+                record.timestamp());
+        tombstone.headers().remove(TableDescription.HEADER);
+        return tombstone;
     }
 
     @Override

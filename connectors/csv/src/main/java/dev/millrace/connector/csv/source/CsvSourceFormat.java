@@ -145,6 +145,11 @@ public final class CsvSourceFormat implements SourceFormat {
     }
 
     @Override
+    public boolean mayEndWithinRow() {
+        return true;
+    }
+
+    @Override
     public boolean requiresFields() {
         return config.requiresColumns();
     }

@@ -8,6 +8,7 @@ import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.connect.Mirror;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ public final class ElasticsearchSourceConfig {
     private final List<Shard> shards;
     private final @Nullable JsonNode query;
     private final int documentBytesMax;
+    private final boolean isMirror;
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
     public ElasticsearchSourceConfig(Map<String, String> properties) {
@@ -49,6 +51,10 @@ public final class ElasticsearchSourceConfig {
             throw new SettingException(SourceSettings.INDEXES, "name at least one index, or a pattern such as logs-*");
         }
         query = query(ConnectionConfig.text(settings, SourceSettings.QUERY));
+        isMirror = Mirror.isEnabled(properties);
+        if (isMirror && field() != null) {
+            throw new SettingException(SourceSettings.FIELD, "a mirror reads all documents: remove the setting");
+        }
         documentBytesMax = HeapShare.bytes(properties, HEAP_DIVISOR);
         String ofTask = properties.getOrDefault(SourceSettings.TASK_SHARDS, "");
         shards = ofTask.isEmpty()
@@ -95,6 +101,10 @@ public final class ElasticsearchSourceConfig {
         return settings.getList(SourceSettings.INDEXES);
     }
 
+    boolean isMirror() {
+        return isMirror;
+    }
+
     public boolean describesEmpty() {
         return hasSchema() && settings.getBoolean(SourceSettings.TABLE_DEFINITIONS);
     }
@@ -103,7 +113,7 @@ public final class ElasticsearchSourceConfig {
         return shards;
     }
 
-    String topic(Shard shard) {
+    public String topic(Shard shard) {
         return settings.getString(SourceSettings.TOPIC_PREFIX) + shard.source();
     }
 
@@ -119,11 +129,11 @@ public final class ElasticsearchSourceConfig {
     }
 
     long delayMs() {
-        return settings.getLong(SourceSettings.DELAY_MS);
+        return isMirror ? 0 : settings.getLong(SourceSettings.DELAY_MS);
     }
 
     long pollIntervalMs() {
-        return settings.getLong(SourceSettings.POLL_INTERVAL_MS);
+        return isMirror ? Integer.MAX_VALUE : settings.getLong(SourceSettings.POLL_INTERVAL_MS);
     }
 
     public long indexPollIntervalMs() {

@@ -37,7 +37,20 @@ public final class IndexLookup {
 
     /** Returns the shards of all open indexes, in a fixed order. An index that several names stand for is found by the first. */
     List<Shard> find() throws IOException {
-        Map<String, Found> indexes = new TreeMap<>();
+        return find(new TreeMap<>());
+    }
+
+    /** Leaves out an alias or data stream that has a closed index. */
+    public List<Shard> findWhole() throws IOException {
+        Map<String, Found> unread = new TreeMap<>();
+        List<Shard> shards = find(unread);
+        shards.forEach(shard -> unread.remove(shard.index()));
+        return shards.stream()
+                .filter(shard -> !unread.containsValue(new Found(shard.source(), shard.isAlias())))
+                .toList();
+    }
+
+    private List<Shard> find(Map<String, Found> indexes) throws IOException {
         Map<String, JsonNode> settings = new TreeMap<>();
         String exclusions = String.join(
                 ",", names.stream().filter(name -> name.startsWith("-")).toList());

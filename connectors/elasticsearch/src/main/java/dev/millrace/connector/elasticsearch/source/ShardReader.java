@@ -10,9 +10,11 @@ import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,10 @@ public final class ShardReader {
 
     /** Leaves the index alone until the next search for indexes, as it is deleted, closed or without the field. */
     void suspend(long nowMs) {
+        if (config.isMirror()) {
+            throw new RetriableException("index " + shard.index()
+                    + " was deleted or closed while it was read, so all indexes are read again");
+        }
         isCaughtUp = true;
         dueAtMs = nowMs + config.indexPollIntervalMs();
     }
@@ -183,9 +189,11 @@ public final class ShardReader {
     }
 
     /** Returns whether the round is finished. */
-    private boolean readPages(Searches all, Position last, Pages pages) throws IOException, InterruptedException {
+    private boolean readPages(Searches all, Position planned, Pages pages) throws IOException, InterruptedException {
         String pit = client.openPointInTime();
         try {
+            // A document that has changed since lies behind the planned end, and a mirror would take it for deleted.
+            Position last = config.isMirror() ? Objects.requireNonNullElse(last(all, dueAtMs), planned) : planned;
             if (records.needsMapping()) {
                 // After the point in time is open, so that each of its documents is covered.
                 records.mapping(client.mapping());

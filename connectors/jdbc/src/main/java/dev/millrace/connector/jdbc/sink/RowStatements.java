@@ -40,11 +40,13 @@ final class RowStatements {
 
     private final Dialect dialect;
     private final int batchSize;
+    private final DeletesByValues byValues;
     private volatile @Nullable Sent current;
 
     RowStatements(Dialect dialect, int batchSize) {
         this.dialect = dialect;
         this.batchSize = batchSize;
+        this.byValues = new DeletesByValues(dialect);
     }
 
     /**
@@ -63,7 +65,12 @@ final class RowStatements {
                         ? lastOfEachKey(rows.subList(start, end))
                         : rows.subList(start, end);
                 current = new Sent(table, true);
-                if (bulk == null
+                if (first.deletesByValues()) {
+                    current = new Sent(table, false);
+                    for (Row row : alike) {
+                        byValues.delete(connection, row);
+                    }
+                } else if (bulk == null
                         || alike.size() < BulkStatements.ROWS_MIN
                         || plain.contains(table)
                         || !bulk.execute(alike)) {

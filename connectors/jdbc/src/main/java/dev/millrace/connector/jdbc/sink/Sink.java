@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
@@ -185,6 +186,7 @@ public final class Sink implements AutoCloseable {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
         List<SinkRecord> batch = new ArrayList<>(records);
+        batch.replaceAll(KeylessRows::withoutKey);
         if (described != null) {
             described.completion().onRecords(batch.size());
         }

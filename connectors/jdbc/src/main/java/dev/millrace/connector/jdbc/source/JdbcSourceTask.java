@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.connect.Mirror;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,10 @@ public final class JdbcSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
+        if (Mirror.compares(settings) && (config.mode != SourceConfig.Mode.AUTO || config.isIncremental())) {
+            throw new ConnectException(
+                    "a mirror reads all rows once for each comparison: set mode=auto and poll.interval.ms=-1, without a cursor");
+        }
         registerMetrics(config.mode == SourceConfig.Mode.AUTO);
         Contact contact = Contact.shownIn(() -> context.pluginMetrics());
         reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config, contact));

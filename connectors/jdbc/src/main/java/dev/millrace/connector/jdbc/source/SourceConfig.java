@@ -12,6 +12,7 @@ import dev.millrace.connector.jdbc.source.row.TypeMapping;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.connect.Mirror;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ public final class SourceConfig extends AbstractConfig {
     final ColumnMapping incrementingColumns;
     final ColumnMapping timestampColumns;
     final TypeMapping types;
+    final boolean isMirror;
 
     /**
      * Checks the settings.
@@ -58,6 +60,7 @@ public final class SourceConfig extends AbstractConfig {
      */
     public SourceConfig(Map<String, String> settings) {
         super(SourceSettings.DEFINITION, settings, false);
+        isMirror = Mirror.isEnabled(settings);
         connection = new ConnectionConfig(this);
         mode = Mode.valueOf(constant(SourceSettings.MODE));
         tables = new TableFilter(this, mode == Mode.AUTO);

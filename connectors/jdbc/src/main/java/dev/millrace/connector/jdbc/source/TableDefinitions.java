@@ -80,6 +80,10 @@ final class TableDefinitions {
         }
     }
 
+    private boolean sendsChanges() {
+        return config.isIncremental() || config.isMirror;
+    }
+
     private boolean isOn() {
         return config.getBoolean(SourceSettings.TABLE_DESCRIPTION);
     }
@@ -124,7 +128,7 @@ final class TableDefinitions {
     /** The last number of a table that is followed would give it a new schema at each start. */
     private ColumnDefinition kept(TableName table, ColumnDefinition column) {
         Sequence sequence = column.sequence();
-        ColumnDefinition kept = sequence != null && config.isIncremental() ? column.with(sequence.withLast(0)) : column;
+        ColumnDefinition kept = sequence != null && sendsChanges() ? column.with(sequence.withLast(0)) : column;
         if (engine.fragments().isHarmless(column.defaultValue())) {
             return kept;
         }
@@ -136,7 +140,7 @@ final class TableDefinitions {
     private @Nullable Constraint kept(TableName table, Constraint constraint) {
         Constraint.Kind kind = constraint.kind();
         String name = constraint.name().isEmpty() ? "of " + name(table) : constraint.name();
-        if (kind != Constraint.Kind.PRIMARY_KEY && kind.refusesRows() && config.isIncremental()) {
+        if (kind != Constraint.Kind.PRIMARY_KEY && kind.refusesRows() && sendsChanges()) {
             omissions.add("since later rows may break it, constraint", name);
             boolean isUnique = kind == Constraint.Kind.UNIQUE_KEY || kind == Constraint.Kind.UNIQUE_INDEX;
             return isUnique && !constraint.columns().isEmpty()

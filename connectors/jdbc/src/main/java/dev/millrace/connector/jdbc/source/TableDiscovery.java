@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,8 +94,17 @@ final class TableDiscovery {
 
     /** Replaces the source of an altered table. The new one goes on at its offset. */
     void reopen(Source source) {
+        requireSteady(source.name());
         outdated.add(source);
         refresh();
+    }
+
+    /** A mirror would take the unread rows for deleted ones. */
+    private void requireSteady(String name) {
+        if (config.isMirror) {
+            throw new RetriableException(
+                    name + " was dropped or altered while it was read, so all tables are read again");
+        }
     }
 
     private boolean needsOpening(@Nullable QualifiedName table) {
@@ -106,8 +116,9 @@ final class TableDiscovery {
         List<String> finished =
                 ordered.stream().filter(Source::isFinished).map(Source::name).toList();
         if (!finished.isEmpty()) {
-            warn("Not read again, since an earlier run has copied all rows: " + listed(finished)
-                    + "; for later changes, set a cursor, or empty the targets and start again from nothing (--fresh)");
+            warn(
+                    "Not read again, since an earlier run has copied all rows: " + listed(finished)
+                            + "; for later changes, make it a mirror, set a cursor, or empty the targets and start again from nothing (--fresh)");
         }
     }
 
@@ -192,6 +203,7 @@ final class TableDiscovery {
 
     /** The lack of a table that the user has named is an outage. Others may come and go. */
     private void onDropped(QualifiedName table) {
+        requireSteady("table " + table);
         String message = "Table " + table
                 + " was dropped or renamed, and is not read while it is missing; restore it, or name its successor in the settings";
         warn(message);

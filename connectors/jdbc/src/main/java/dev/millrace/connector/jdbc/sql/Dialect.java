@@ -261,6 +261,14 @@ public interface Dialect {
         return "DELETE FROM " + quote(table) + where(keys);
     }
 
+    /** Returns the statement that deletes one of the rows with a condition. */
+    default String deleteOne(TableName table, String condition) {
+        return "DELETE FROM " + quote(table) + " WHERE " + condition + " LIMIT 1";
+    }
+
+    /** Returns the condition that a column has the very value of a parameter, whatever its collation takes for equal. */
+    String isSame(TableColumn column);
+
     /** Returns whether the driver reports how many rows each statement of a batch has changed. */
     default boolean countsRowsOfBatches() {
         return true;

@@ -214,4 +214,12 @@ public final class H2Dialect implements Dialect {
             default -> Printable.line(H2Message.of(failure));
         };
     }
+
+    @Override
+    public String isSame(TableColumn column) {
+        return column.type().kind() == ColumnType.Kind.TEXT
+                ? "STRINGTOUTF8(" + quote(column.name()) + ") = STRINGTOUTF8(?)"
+                : quote(column.name()) + " IS NOT DISTINCT FROM CAST(? AS "
+                        + column.type().name() + ")";
+    }
 }

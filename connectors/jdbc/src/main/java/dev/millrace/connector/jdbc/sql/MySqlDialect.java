@@ -286,4 +286,16 @@ public final class MySqlDialect implements Dialect {
         return "VARCHAR(" + length
                 + ") CHARACTER SET utf8mb4 /*M!100202 COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */";
     }
+
+    @Override
+    public String isSame(TableColumn column) {
+        String name = quote(column.name());
+        return switch (column.type().kind()) {
+            case TEXT -> "CAST(CONVERT(" + name + " USING utf8mb4) AS BINARY) = CAST(? AS BINARY)";
+            case PADDED_TEXT -> "CONVERT(" + name + " USING utf8mb4) COLLATE utf8mb4_bin = ?";
+            case FLOAT32 -> name + " = CAST(? AS FLOAT)";
+            case JSON -> "JSON_EXTRACT(" + name + ", '$') = JSON_EXTRACT(?, '$')";
+            default -> name + " = ?";
+        };
+    }
 }

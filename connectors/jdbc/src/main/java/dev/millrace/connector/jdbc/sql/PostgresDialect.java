@@ -243,4 +243,20 @@ public final class PostgresDialect implements Dialect {
         int end = message.indexOf('\n');
         return end < 0 ? message : message.substring(0, end);
     }
+
+    @Override
+    public String deleteOne(TableName table, String condition) {
+        return "WITH millrace_row AS (SELECT tableoid AS part, ctid AS place FROM " + quote(table) + " WHERE "
+                + condition + " LIMIT 1) DELETE FROM " + quote(table)
+                + " WHERE ctid = (SELECT place FROM millrace_row) AND tableoid = (SELECT part FROM millrace_row)";
+    }
+
+    /** Types such as json have no equality, and 1.0 equals 1.00. The plain one lets an index help. */
+    @Override
+    public String isSame(TableColumn column) {
+        String value = "CAST(? AS " + column.type().name() + ")";
+        return column.type().isTemporal() || column.type().kind() == ColumnType.Kind.WHOLE_NUMBER
+                ? quote(column.name()) + " = " + value
+                : quote(column.name()) + "::text COLLATE \"C\" = " + value + "::text";
+    }
 }

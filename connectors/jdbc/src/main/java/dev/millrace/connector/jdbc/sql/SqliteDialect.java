@@ -154,4 +154,15 @@ public final class SqliteDialect implements Dialect {
         }
         return Printable.line(message.replaceFirst("^\\[SQLITE_\\w+] +", ""));
     }
+
+    @Override
+    public String deleteOne(TableName table, String condition) {
+        return "DELETE FROM " + quote(table) + " WHERE _rowid_ = (SELECT _rowid_ FROM " + quote(table) + " WHERE "
+                + condition + " LIMIT 1)";
+    }
+
+    @Override
+    public String isSame(TableColumn column) {
+        return quote(column.name()) + " = ? COLLATE BINARY";
+    }
 }

@@ -12,8 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -192,25 +190,19 @@ final class PartitionFiles implements PartitionOutput {
         if (config.fileName().dependsOnRecord() || manifest.next() > 0 || !open.isEmpty()) {
             return;
         }
-        Schema columns;
+        SinkRecord blank = blankRow(record);
+        String group = group(record);
+        RowEncoder encoder = encoder(group, record);
+        encoder.describe(blank, config.recordColumns());
+        fileFor(group, record, encoder.layout());
+    }
+
+    static SinkRecord blankRow(SinkRecord description) throws RecordException {
         try {
-            columns = Objects.requireNonNull(TableDescription.of(record)).columns();
+            return TableDescription.blankRow(description);
         } catch (ValueException e) {
             throw new RecordException("the record " + e.reason());
         }
-        String group = group(record);
-        RowEncoder encoder = encoder(group, record);
-        encoder.describe(
-                record.newRecord(
-                        record.topic(),
-                        record.kafkaPartition(),
-                        null,
-                        null,
-                        columns,
-                        new Struct(columns),
-                        record.timestamp()),
-                config.recordColumns());
-        fileFor(group, record, encoder.layout());
     }
 
     private RowEncoder encoder(String group, SinkRecord record) {

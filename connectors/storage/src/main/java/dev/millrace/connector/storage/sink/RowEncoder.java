@@ -10,6 +10,11 @@ public interface RowEncoder {
     /** Returns a record's row. A refused record changes nothing. */
     byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException;
 
+    /** Sees a table's row before it is encoded. Returns whether the earlier rows must be encoded again, for wider columns. */
+    default boolean widenFor(SinkRecord record) {
+        return false;
+    }
+
     /** Takes the columns of a record whose values are all missing, for a file without rows. */
     default void describe(SinkRecord blank, RecordColumns columns) throws RecordException {}
 

@@ -186,7 +186,10 @@ public final class SinkConfig implements AutoCloseable {
     }
 
     boolean isTable(String topic) {
-        return settings.getList(SinkSettings.TABLE_TOPICS).contains(topic);
+        return settings.getList(SinkSettings.TABLE_TOPICS).stream()
+                .anyMatch(name -> name.endsWith("*")
+                        ? topic.startsWith(name.substring(0, name.length() - 1))
+                        : name.equals(topic));
     }
 
     public RecordColumns recordColumns() {

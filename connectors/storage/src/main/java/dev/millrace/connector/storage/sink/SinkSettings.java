@@ -63,7 +63,7 @@ public final class SinkSettings {
                         ConfigDef.Type.LIST,
                         List.of(),
                         Importance.MEDIUM,
-                        "The topics that are tables: a partition has one file with the last row of each key.")
+                        "The topics that are tables: a partition has one file with the last row of each key. A name may end in a star.")
                 .define(
                         MAX_RECORDS,
                         ConfigDef.Type.LONG,

@@ -5,6 +5,7 @@ import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.RepeatedKey;
 import dev.millrace.rows.connect.TableDescription;
 import java.io.IOException;
@@ -105,6 +106,12 @@ final class TableFile implements PartitionOutput {
     @Override
     public void preview(SinkRecord record) throws IOException {
         claim();
+        if (encoder.widenFor(record)) {
+            beginAgain();
+        }
+        if (Mirror.isKeyless(record)) {
+            return; // Its key gets no column.
+        }
         if (repeated != null) {
             repeated.observe(record);
         } else if (record.key() != null && record.value() != null) {
@@ -128,16 +135,20 @@ final class TableFile implements PartitionOutput {
             return;
         }
         if (columns != null) {
-            rows.close();
-            rows = new LastRows(config.output().scratchFolder());
             encoder = format.newEncoder(true);
-            reached = Math.max(reached, next);
-            next = 0;
-            firstOpen = NONE;
-            needsRewind = true;
+            beginAgain();
         }
         keyParts = lacking;
         columns = config.recordColumns().withKey(lacking);
+    }
+
+    private void beginAgain() throws IOException {
+        rows.close();
+        rows = new LastRows(config.output().scratchFolder());
+        reached = Math.max(reached, next);
+        next = 0;
+        firstOpen = NONE;
+        needsRewind = true;
     }
 
     @Override
@@ -159,7 +170,14 @@ final class TableFile implements PartitionOutput {
         }
         long takenBytes = 0;
         try {
-            takenBytes = TableDescription.isAllOf(record) ? 0 : rows.put(entry(record));
+            if (target == null) {
+                target = config.compression().fileName(config.fileName().onlyName(record));
+            }
+            if (TableDescription.isAllOf(record)) {
+                encoder.describe(PartitionFiles.blankRow(record), config.recordColumns());
+            } else {
+                takenBytes = rows.put(entry(record));
+            }
         } catch (RecordException e) {
             if (offset >= Math.max(reached, manifest.next())) { // The others are set aside already.
                 refused.refuse(record, e.reason());
@@ -176,15 +194,12 @@ final class TableFile implements PartitionOutput {
 
     private LastRows.Entry entry(SinkRecord record) throws RecordException {
         byte[] key = SortKey.of(record);
-        if (target == null) {
-            target = config.compression().fileName(config.fileName().onlyName(record));
-        }
         if (record.value() == null) {
             return new LastRows.Entry(key, NO_TEXT, 0);
         }
         return new LastRows.Entry(
                 key,
-                encoder.encode(record, Objects.requireNonNull(columns)),
+                encoder.encode(record, columns == null || Mirror.isKeyless(record) ? config.recordColumns() : columns),
                 encoder.layout().width());
     }
 

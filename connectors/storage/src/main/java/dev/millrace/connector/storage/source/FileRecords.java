@@ -245,7 +245,8 @@ public final class FileRecords implements Closeable {
         switch (config.onMalformedRow()) {
             case FAIL ->
                 throw new ConnectException(look.path() + ":" + row.line() + ": malformed row at byte " + row.start()
-                        + ": " + explanation + "; correct it, or set malformed.rows to skip or dead-letter");
+                        + ": " + explanation + "; correct it"
+                        + (config.isMirror() ? "" : ", or set malformed.rows to skip or dead-letter"));
             case SKIP -> {
                 if (++skipped == 1) {
                     LOG.warn(

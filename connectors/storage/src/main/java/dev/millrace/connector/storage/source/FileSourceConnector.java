@@ -109,7 +109,7 @@ public abstract class FileSourceConnector extends SourceConnector {
 
     private List<Map<String, String>> shares(int maxTasks) {
         try (InputCheck input = new InputCheck(format(properties))) {
-            if (input.config().follow()) {
+            if (input.config().follow() || input.config().isMirror()) {
                 return TaskShare.ofUnknown(maxTasks);
             }
             List<FileLook> files = input.looks();

@@ -6,6 +6,7 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.connect.Mirror;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -53,6 +54,10 @@ public abstract class FileSourceTask extends SourceTask {
     private @Nullable FileQueue queue;
     private @Nullable FileRecords current;
     private volatile boolean idle;
+
+    /** Of a mirror, until its files are confirmed. */
+    private volatile @Nullable WholeInput unconfirmed;
+
     private volatile long remainingRecords = -1;
     private long recordsRead;
     private long pauseLeftMs;
@@ -82,6 +87,9 @@ public abstract class FileSourceTask extends SourceTask {
                 Clock.systemUTC(),
                 Contact.shownIn(() -> context.pluginMetrics()));
         try {
+            unconfirmed = Mirror.compares(settings)
+                    ? new WholeInput(format, context.offsetStorageReader(), Clock.systemUTC())
+                    : null;
             files.start();
         } catch (IOException | UncheckedIOException e) {
             throw failure("the files of " + FileSettings.INPUT_PATH, e);
@@ -98,7 +106,12 @@ public abstract class FileSourceTask extends SourceTask {
                 metrics.addMetric(
                         metrics.metricName(
                                 "caught-up", "1 when all files are read to their end, else 0.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (metric, nowMs) -> idle ? 1 : 0);
+                        (Gauge<Integer>) (metric, nowMs) -> idle && unconfirmed == null ? 1 : 0);
+                if (unconfirmed != null) {
+                    metrics.addMetric(
+                            metrics.metricName("topics", "The topic of a mirror.", new LinkedHashMap<>()),
+                            (Gauge<String>) (metric, nowMs) -> started(config).topic());
+                }
                 metrics.addMetric(
                         metrics.metricName(
                                 "records-remaining",
@@ -130,6 +143,12 @@ public abstract class FileSourceTask extends SourceTask {
                 files.cleanUp();
             }
             read(files, typed.batchSize(), batch);
+            WholeInput whole = batch.isEmpty() ? unconfirmed : null;
+            SourceRecord confirmation = whole == null ? null : whole.confirm();
+            if (confirmation != null) {
+                batch.add(confirmation);
+                unconfirmed = null;
+            }
             remainingRecords = files.remainingRecords(recordsRead, current);
         } catch (IOException | UncheckedIOException e) {
             ConnectException failure =

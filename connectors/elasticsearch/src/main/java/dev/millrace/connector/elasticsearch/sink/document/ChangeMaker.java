@@ -9,11 +9,8 @@ import dev.millrace.rows.connect.ValueText;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -109,16 +106,14 @@ public final class ChangeMaker {
             return null;
         }
         try {
-            Schema columns = Objects.requireNonNull(TableDescription.of(record)).columns();
-            SinkRecord row = record.newRecord(
-                    record.topic(),
-                    record.kafkaPartition(),
+            return new Change(
+                    TableDescription.blankRow(record),
+                    rules.index().of(record),
                     null,
+                    Action.PREPARE,
                     null,
-                    columns,
-                    new Struct(columns),
-                    record.timestamp());
-            return new Change(row, rules.index().of(record), null, Action.PREPARE, null, false, null);
+                    false,
+                    null);
         } catch (ValueException e) {
             throw new DocumentException("the record " + e.reason());
         }

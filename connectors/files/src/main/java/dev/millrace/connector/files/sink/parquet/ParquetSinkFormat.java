@@ -29,6 +29,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.jspecify.annotations.Nullable;
 
 /** Writes Parquet files. A record with other fields, or with a type that its column lacks room for, begins another file. */
 public final class ParquetSinkFormat implements SinkFormat {
@@ -129,8 +130,34 @@ public final class ParquetSinkFormat implements SinkFormat {
 
         private ParquetLayout layout = layoutOf(NO_ROWS, true);
 
+        /** Of a table: the widest type of each field, and the schema that has last added to them. */
+        private final Map<String, Schema> widest = new HashMap<>();
+
+        private @Nullable Schema previewed;
+
         Encoder(boolean isTable) {
             this.isTable = isTable;
+        }
+
+        @Override
+        public boolean widenFor(SinkRecord record) {
+            if (!(record.value() instanceof Struct struct)
+                    || !ValueText.isNested(struct)
+                    || struct.schema().equals(previewed)) {
+                return false;
+            }
+            previewed = struct.schema();
+            boolean hasGrown = false;
+            for (Field field : previewed.fields()) {
+                Schema before = widest.get(field.name());
+                hasGrown |= !widest.merge(field.name(), field.schema(), WiderTypes::of)
+                                .equals(before)
+                        && schema.field(field.name()) != null;
+            }
+            if (hasGrown) {
+                schema = SchemaBuilder.struct().build();
+            }
+            return hasGrown;
         }
 
         @Override
@@ -199,6 +226,17 @@ public final class ParquetSinkFormat implements SinkFormat {
         }
 
         private void encodeFields(Map<String, SchemaAndValue> fields, boolean widens) throws ValueException {
+            for (Map.Entry<String, SchemaAndValue> field : fields.entrySet()) {
+                Schema wide = widest.get(field.getKey());
+                SchemaAndValue own = field.getValue();
+                if (wide != null && own.schema() != null && !wide.equals(own.schema())) {
+                    field.setValue(new SchemaAndValue(
+                            wide,
+                            own.value() == null
+                                    ? null
+                                    : Widening.of(own.schema(), wide).apply(own.value())));
+                }
+            }
             Schema extended = LooseColumns.extend(schema, fields, isTable, widens);
             ParquetLayout needed = layoutFor(extended, true);
             for (Field column : extended.fields()) {

@@ -45,6 +45,16 @@ public final class JsonLinesSourceFormat implements SourceFormat {
     }
 
     @Override
+    public String knownFields() {
+        return schema.stored();
+    }
+
+    @Override
+    public void keepFields(String known) {
+        schema.keepFields(known);
+    }
+
+    @Override
     public RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException {
         return new JsonRows(file, settings, schema, position);
     }

@@ -64,6 +64,11 @@ final class TopicSchema {
         }
     }
 
+    /** Keeps the fields of earlier types in which the survey finds no value. */
+    void keepFields(String storedTypes) {
+        stored = storedTypes;
+    }
+
     /** Returns the types for a source offset; empty if none are detected. */
     String stored() {
         return stored;
@@ -85,7 +90,11 @@ final class TopicSchema {
     /** Returns the schema of the stored types, or else of the first records of the input. */
     Schema ofInput() throws UnavailableException {
         if (needsSurvey || isRestored) {
-            settle(needsSurvey && new JsonSurvey(settings, types).ofInput());
+            boolean isComplete = needsSurvey && new JsonSurvey(settings, types).ofInput();
+            if (needsSurvey && !stored.isEmpty()) {
+                types.addUnobserved(stored);
+            }
+            settle(isComplete);
             needsSurvey = false;
             isRestored = false;
         }

@@ -11,12 +11,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values for the driver, one for each column of the target
  * @param unavailable a column that the record has no value for, so that the row must exist; null for a whole row
+ * @param equalRows for the delete of one row without a key, the number of equal rows that stay
  */
 public record Row(
         Action action,
         Target target,
         @Nullable Object[] values,
-        @Nullable String unavailable) {
+        @Nullable String unavailable,
+        long equalRows) {
+
+    public Row(Action action, Target target, @Nullable Object[] values, @Nullable String unavailable) {
+        this(action, target, values, unavailable, 0);
+    }
+
+    /** Returns whether this deletes one row with all these values. */
+    public boolean deletesByValues() {
+        return action == Action.DELETE && target.keys() == 0;
+    }
 
     public enum Action {
         INSERT,

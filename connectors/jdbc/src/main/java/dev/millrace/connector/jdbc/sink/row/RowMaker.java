@@ -146,6 +146,15 @@ public final class RowMaker {
                                 + " has one value in the record's key and another in its value; name the key's column with pk.fields");
             }
         }
+        Long equalRows = KeylessRows.equalRows(record);
+        if (equalRows != null) {
+            if (!rules.deletes()) {
+                throw new RowException(
+                        "the record deletes a row of table " + target.table() + "; set delete.enabled=true");
+            }
+            return new Row(
+                    Row.Action.DELETE, new Target(target.definition(), target.columns(), 0), values, null, equalRows);
+        }
         if (!whole) {
             return partial(target, values);
         }
@@ -366,6 +375,9 @@ public final class RowMaker {
     /** Leaves out the columns that the database computes. */
     private Mapping mapping(Shape shape, boolean deletes) throws RowException {
         Target all = tables.target(shape);
+        if (deletes) {
+            tables.beforeDeletes(all.table());
+        }
         List<TableColumn> columns = new ArrayList<>();
         List<Input> inputs = new ArrayList<>();
         for (int i = 0; i < all.columns().size(); i++) {

@@ -124,6 +124,12 @@ public final class Tables {
         return described != null && described.separation().begin(target.definition(), shared, name);
     }
 
+    void beforeDeletes(TableName table) {
+        if (described != null) {
+            described.beforeDeletes(table);
+        }
+    }
+
     /** Returns whether it has dropped constraints of its own that may have refused a row. They come back after the load. */
     public boolean suspendConstraints(TableName table, SQLException refusal) {
         return described != null && described.suspendConstraints(table, refusal);

@@ -95,6 +95,18 @@ public final class DescribedTables {
         return new KeySeparation(statements, notes, growth);
     }
 
+    /** A copy may have become a mirror. The keys of the copy would pass a delete on to rows that have got another parent by now. */
+    public void beforeDeletes(TableName table) {
+        List<String> keys =
+                growth.maker(table) == null ? List.of() : new Suspension(statements, notes).removeKeysTo(table);
+        if (!keys.isEmpty()) {
+            LOG.warn(
+                    "The foreign keys {} are dropped, since table {} gets deletes before the changes of other tables.",
+                    Printable.line(keys.toString()),
+                    table);
+        }
+    }
+
     public EmptiedTables emptied() {
         return new EmptiedTables(statements, notes, rules.setting());
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.Constraint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -48,6 +49,29 @@ record Suspension(Statements statements, TableNotes notes) {
                                             && each.parent().columns().contains(column))));
         }
         return dropped;
+    }
+
+    /** Drops the foreign keys to a table for good, and returns their names. */
+    List<String> removeKeysTo(TableName table) {
+        TableNote parent = noteOf(table);
+        if (parent == null) {
+            return List.of();
+        }
+        notes.own().forEach(note -> drop(note.origin().name(), parent::isParentOf));
+        List<String> names = new ArrayList<>();
+        for (TableNote note : notes.own()) {
+            TableNote.Pending pending = note.pending();
+            if (pending != null) {
+                pending.constraints().stream().filter(parent::isParentOf).forEach(key -> names.add(key.name()));
+                List<Constraint> others = pending.constraints().stream()
+                        .filter(each -> !parent.isParentOf(each))
+                        .toList();
+                notes.put(note.with(
+                        note.filled(),
+                        new TableNote.Pending(pending.engine(), others, pending.sequences(), pending.omitted())));
+            }
+        }
+        return names;
     }
 
     private @Nullable TableNote noteOf(TableName table) {

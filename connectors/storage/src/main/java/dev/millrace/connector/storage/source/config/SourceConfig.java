@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.FileOrder;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.connect.Mirror;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -64,6 +65,10 @@ public final class SourceConfig {
 
     public String topic() {
         return topic;
+    }
+
+    public boolean isMirror() {
+        return Mirror.isEnabled(settings.originals());
     }
 
     public MalformedRows onMalformedRow() {

@@ -76,4 +76,17 @@ public interface SourceFormat {
     default boolean requiresFields() {
         return false;
     }
+
+    /** Returns whether a file that is cut off within its last row can be well-formed. */
+    default boolean mayEndWithinRow() {
+        return false;
+    }
+
+    /** Returns the fields that the next reading of a mirror must have, if the format leaves out those without a value; else empty text. */
+    default String knownFields() {
+        return "";
+    }
+
+    /** Takes the result of an earlier {@link #knownFields}. */
+    default void keepFields(String known) {}
 }

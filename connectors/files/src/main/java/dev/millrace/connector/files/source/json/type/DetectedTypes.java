@@ -60,10 +60,16 @@ public final class DetectedTypes {
     /** Adds the result of {@link #stored}. */
     public void restore(String stored) {
         if (restored.add(stored)) {
-            StoredTypes.addTo(root, stored, rules);
+            StoredTypes.addTo(root, stored, rules, name -> true);
             root.settle(true);
             fieldCount = root.fieldCount();
         }
+    }
+
+    /** Adds those fields of {@link #stored} at the top that have had no value. */
+    public void addUnobserved(String stored) {
+        StoredTypes.addTo(root, stored, rules, name -> root.field(name).traits == 0);
+        fieldCount = root.fieldCount();
     }
 
     public String stored() {

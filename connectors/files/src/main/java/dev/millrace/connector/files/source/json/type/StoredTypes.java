@@ -3,10 +3,11 @@ package dev.millrace.connector.files.source.json.type;
 import dev.millrace.connector.files.source.OffsetText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
-import dev.millrace.rows.value.JsonReader;
+import dev.millrace.rows.value.Conversions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +34,11 @@ final class StoredTypes {
         return node.traits == Traits.ARRAY ? List.of(tree(node.elements())) : node.typeName();
     }
 
-    static void addTo(TypeNode root, String text, TypeRules rules) {
+    static void addTo(TypeNode root, String text, TypeRules rules, Predicate<String> wanted) {
         try {
-            add(root, JsonReader.read(OffsetText.unpacked(text)), rules);
+            Map<?, ?> fields = new LinkedHashMap<>(Conversions.toMap(OffsetText.unpacked(text)));
+            fields.keySet().removeIf(name -> !wanted.test(String.valueOf(name)));
+            add(root, fields, rules);
         } catch (ValueException | IllegalArgumentException e) {
             throw OffsetText.damaged(e);
         }

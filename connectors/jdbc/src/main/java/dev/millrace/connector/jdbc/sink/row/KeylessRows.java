@@ -1,0 +1,39 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.rows.connect.HeaderText;
+import dev.millrace.rows.connect.Mirror;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Removes the keys that a mirror has made up, so that a table without a key gets no column for them. */
+public final class KeylessRows {
+
+    private KeylessRows() {}
+
+    /** Returns any other record as it is. A tombstone gets the row that it deletes as its value. */
+    public static SinkRecord withoutKey(SinkRecord record) {
+        if (!Mirror.isKeyless(record)) {
+            return record;
+        }
+        Header deleted = record.headers().lastWithName(Mirror.ROW);
+        return record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                null,
+                null,
+                deleted == null ? record.valueSchema() : deleted.schema(),
+                deleted == null ? record.value() : deleted.value(),
+                record.timestamp());
+    }
+
+    /** Returns the number of equal rows that stay if such a record deletes one; else null. */
+    static @Nullable Long equalRows(SinkRecord record) throws RowException {
+        String count =
+                record.key() == null && Mirror.isKeyless(record) ? HeaderText.of(record, Mirror.EQUAL_ROWS) : null;
+        if (count != null && !count.matches("\\d{1,18}")) {
+            throw new RowException("the record has a damaged header " + Mirror.EQUAL_ROWS);
+        }
+        return count == null ? null : Long.valueOf(count);
+    }
+}
