@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -52,7 +54,7 @@ class DrawnCopiesIT {
     void each_target_has_the_rows_of_the_source(End.Kind kind, @TempDir Path ends) throws IOException, SQLException {
         Random random = new Random(SEED * End.Kind.values().length + kind.ordinal());
         End source = End.create(kind, ends.resolve("source"), node);
-        List<DrawnTable> tables = fill(source, Day.ONLY, random);
+        List<DrawnTable> tables = fill(source, Day.ONLY, false, random);
         for (Copy copy : copies(source, tables, EnumSet.allOf(End.Kind.class), ends)) {
             copy.assertRun("", DrawnTable::rows);
         }
@@ -65,7 +67,7 @@ class DrawnCopiesIT {
             throws IOException, SQLException {
         Random random = new Random(-SEED * End.Kind.values().length - kind.ordinal());
         End source = End.create(kind, ends.resolve("source"), node);
-        List<DrawnTable> tables = fill(source, Day.FIRST, random);
+        List<DrawnTable> tables = fill(source, Day.FIRST, source.isDatabase(), random);
         List<Copy> copies = copies(source, tables, EnumSet.complementOf(EnumSet.of(End.Kind.ELASTICSEARCH)), ends);
         for (Copy copy : copies) {
             copy.assertRun("", table -> table.half(false));
@@ -78,6 +80,32 @@ class DrawnCopiesIT {
         for (Copy copy : copies) {
             copy.assertRun(source.isDatabase() ? " --fresh" : "", DrawnTable::rows);
         }
+    }
+
+    /** An index gets the rows of an index only, whose types stay. */
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "CSV", "PARQUET", "ELASTICSEARCH"})
+    void each_target_of_a_mirror_follows_changed_rows_and_types(End.Kind kind, @TempDir Path ends)
+            throws IOException, SQLException {
+        Random random = new Random(SEED * 1_000 + kind.ordinal());
+        End source = End.create(kind, ends.resolve("source"), node);
+        List<DrawnTable> tables = fill(source, Day.FIRST, false, random);
+        Copy copy = Copy.of(
+                source,
+                tables,
+                EnumSet.range(End.Kind.POSTGRESQL, kind == End.Kind.ELASTICSEARCH ? kind : End.Kind.JSONL),
+                ends);
+        Files.writeString(
+                copy.file(), Files.readString(copy.file()).replaceAll("(?m)^  (shop|t\\d): \\{", "$0mirror: true, "));
+        copy.assertRun("", table -> table.half(false));
+
+        Map<DrawnTable, DrawnTable> changed = new HashMap<>();
+        for (DrawnTable table : tables) {
+            changed.put(table, table.changed(random));
+            source.replace(changed.get(table), random);
+        }
+
+        copy.assertRun("", table -> changed.get(table).rows());
     }
 
     /** SQLite and JSON Lines keep the type of each value only for readers of their own kind. */
@@ -118,9 +146,10 @@ class DrawnCopiesIT {
     }
 
     /** An empty file of JSON Lines has no columns. A table without a key that is read again arrives twice. */
-    private static List<DrawnTable> fill(End source, Day day, Random random) throws IOException, SQLException {
+    private static List<DrawnTable> fill(End source, Day day, boolean needsKeys, Random random)
+            throws IOException, SQLException {
         List<DrawnTable> tables = new ArrayList<>();
-        for (DrawnTable drawn : DrawnTable.draw(random, TABLES, day == Day.FIRST && source.isDatabase())) {
+        for (DrawnTable drawn : DrawnTable.draw(random, TABLES, needsKeys)) {
             boolean inherits = source.kind() == End.Kind.POSTGRESQL && tables.size() == 1 && day == Day.ONLY;
             DrawnTable table = drawn.named(
                     source.kind().hasSchemas() && !inherits ? drawn.schema() : "",

@@ -132,6 +132,22 @@ record DrawnTable(String schema, String name, List<Column> columns, int keys, Li
         return new DrawnTable(otherSchema, other, columns, keys, rows);
     }
 
+    /** Returns the table of a later day: a third of its rows is gone, and a third has another last value. */
+    DrawnTable changed(Random random) {
+        List<List<String>> later = new ArrayList<>();
+        for (List<String> row : rows) {
+            int fate = later.isEmpty() ? 1 : random.nextInt(3);
+            List<String> next = new ArrayList<>(row);
+            if (fate == 1) {
+                next.set(next.size() - 1, columns.get(next.size() - 1).type().draw(random, true));
+            }
+            if (fate > 0) {
+                later.add(next);
+            }
+        }
+        return new DrawnTable(schema, name, columns, keys, later);
+    }
+
     List<List<String>> half(boolean isWide) {
         int middle = (rows.size() - (keys == 0 ? 1 : 0)) / 2;
         return isWide ? rows.subList(middle, rows.size()) : rows.subList(0, middle);

@@ -141,27 +141,49 @@ record End(End.Kind kind, String place) {
             return;
         }
         List<Boolean> halves = day == Day.ONLY ? List.of(false, true) : List.of(day == Day.SECOND);
-        if (kind == Kind.ELASTICSEARCH) {
-            writeIndex(table, halves);
-            return;
-        }
-        Path folder = Files.createDirectories(Path.of(place, table.name()));
         for (boolean isWide : halves) {
-            Path file = folder.resolve((isWide ? "b." : "a.") + format());
-            if (kind == Kind.JSONL) {
-                Files.write(file, documents(table, isWide));
-                continue;
-            }
-            try (Connection duck = DriverManager.getConnection(DUCKDB)) {
-                execute(duck, "CREATE TABLE t (" + columns(table, isWide, "") + ")");
-                insert(duck, "t", table, table.half(isWide));
-                execute(duck, "COPY t TO '" + file + "'");
+            if (kind == Kind.ELASTICSEARCH) {
+                writeIndex(table, !isWide, documents(table, table.half(isWide), isWide));
+            } else {
+                writeFile(
+                        Files.createDirectories(Path.of(place, table.name()))
+                                .resolve((isWide ? "b." : "a.") + format()),
+                        table,
+                        table.half(isWide),
+                        isWide);
             }
         }
     }
 
+    private void writeFile(Path file, DrawnTable table, List<List<String>> rows, boolean isWide)
+            throws IOException, SQLException {
+        if (kind == Kind.JSONL) {
+            Files.write(file, documents(table, rows, isWide));
+            return;
+        }
+        try (Connection duck = DriverManager.getConnection(DUCKDB)) {
+            execute(duck, "CREATE TABLE t (" + columns(table, isWide, "") + ")");
+            insert(duck, "t", table, rows);
+            execute(duck, "COPY t TO '" + file + "'");
+        }
+    }
+
+    /** Replaces all rows of a table, with the wide types. */
+    void replace(DrawnTable table, Random random) throws IOException, SQLException {
+        if (isDatabase()) {
+            write(table, Day.SECOND, random);
+        } else if (kind == Kind.ELASTICSEARCH) {
+            ElasticsearchNode.send(
+                    "DELETE", URI.create(place).resolve(table.name()).toString(), "");
+            writeIndex(table, true, documents(table, table.rows(), true));
+        } else {
+            Files.deleteIfExists(Path.of(place, table.name(), "b." + format()));
+            writeFile(Path.of(place, table.name(), "a." + format()), table, table.rows(), true);
+        }
+    }
+
     /** The mapping has the wide types, since it can't change. */
-    private void writeIndex(DrawnTable table, List<Boolean> halves) throws IOException {
+    private void writeIndex(DrawnTable table, boolean isNew, List<String> documents) throws IOException {
         String index = URI.create(place).resolve(table.name()).toString();
         Map<String, Object> fields = new LinkedHashMap<>();
         table.columns()
@@ -175,16 +197,14 @@ record End(End.Kind kind, String place) {
                                     case FLAG -> "boolean";
                                     default -> "keyword";
                                 })));
-        if (halves.contains(false)) {
+        if (isNew) {
             assertThat(ElasticsearchNode.send(
                             "PUT", index, JSON.writeValueAsString(Map.of("mappings", Map.of("properties", fields)))))
                     .contains("acknowledged");
         }
-        for (boolean isWide : halves) {
-            for (String document : documents(table, isWide)) {
-                assertThat(ElasticsearchNode.send("POST", index + "/_doc", document))
-                        .contains("created");
-            }
+        for (String document : documents) {
+            assertThat(ElasticsearchNode.send("POST", index + "/_doc", document))
+                    .contains("created");
         }
         ElasticsearchNode.send("POST", index + "/_refresh", "");
     }
@@ -268,9 +288,10 @@ record End(End.Kind kind, String place) {
         }
     }
 
-    private static List<String> documents(DrawnTable table, boolean isWide) throws IOException {
+    private static List<String> documents(DrawnTable table, List<List<String>> rows, boolean isWide)
+            throws IOException {
         List<String> lines = new ArrayList<>();
-        for (List<String> row : table.half(isWide)) {
+        for (List<String> row : rows) {
             Map<String, Object> members = new LinkedHashMap<>();
             for (int i = 0; i < row.size(); i++) {
                 DrawnTable.Column column = table.columns().get(i);

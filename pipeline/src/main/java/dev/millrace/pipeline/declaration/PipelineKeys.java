@@ -13,7 +13,9 @@ enum PipelineKeys {
             "name description variables finite format schema.registry.url classpath topics sources connectors jobs"
                     + " sinks errors show tests"),
     TOPIC("{partitions: 4}", "partitions replication.factor config"),
-    SOURCE("{path: orders.csv}", "path url type topic tables key follow cursor where select config run.if run.unless"),
+    SOURCE(
+            "{path: orders.csv}",
+            "path url type topic tables key follow mirror every cursor where select config run.if run.unless"),
     SINK("{url: \"jdbc:sqlite:report.db\"}", "path url type from table where select config run.if run.unless"),
     JOB("{source: Sales.java}", "source class instances config settings"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),

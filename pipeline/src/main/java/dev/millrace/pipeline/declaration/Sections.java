@@ -122,7 +122,9 @@ final class Sections {
                         source.get("tables").names(),
                         source.get("key").names(),
                         source.get("follow").flag(),
-                        source.get("cursor").word()));
+                        source.get("cursor").word(),
+                        Boolean.TRUE.equals(source.get("mirror").flag()),
+                        source.get("every").word()));
             }
         }
         return List.copyOf(sources);

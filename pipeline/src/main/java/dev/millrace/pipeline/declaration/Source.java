@@ -14,14 +14,21 @@ public record Source(
         List<String> tables,
         List<String> key,
         @Nullable Boolean follow,
-        @Nullable String cursor) {
+        @Nullable String cursor,
+        boolean mirror,
+        @Nullable String every) {
 
     public boolean follows() {
         return Boolean.TRUE.equals(follow);
     }
 
     public Source withoutKey() {
-        return new Source(endpoint, topic, tables, List.of(), follow, cursor);
+        return new Source(endpoint, topic, tables, List.of(), follow, cursor, mirror, every);
+    }
+
+    /** Returns the source as its connector runs it. That of a mirror reads once for each comparison. */
+    public Source asRead() {
+        return mirror ? new Source(endpoint, topic, tables, key, null, cursor, true, every) : this;
     }
 
     /** Returns the name of its only topic. */

@@ -30,6 +30,7 @@ import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.PlannedJob;
 import dev.millrace.pipeline.plan.shortform.Claims;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.streams.evolution.TopicRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +148,9 @@ public final class PipelineRights {
             rights.note(part + " chooses its topics while it runs: also grant create,write on them");
         }
         topics.forEach(written -> write(part, written));
+        if (Mirror.isEnabled(config)) {
+            topics.forEach(written -> add(part, written, READ));
+        }
         topics.stream()
                 .filter(written -> !written.isOne())
                 .forEach(family -> addRetention(

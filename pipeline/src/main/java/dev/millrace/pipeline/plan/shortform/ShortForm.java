@@ -35,6 +35,7 @@ public final class ShortForm {
     private final Converters converters;
     private final Collisions collisions;
     private final JobOutputs jobOutputs;
+    private final Mirrors mirrors = new Mirrors();
     private final TopicKindRules retention = new TopicKindRules();
     private final Map<String, Pipeline.Topic> topics;
     private final List<SourcePart> sources = new ArrayList<>();
@@ -99,6 +100,8 @@ public final class ShortForm {
         Set<String> declared = new LinkedHashSet<>(topics.keySet());
         declared.addAll(badRecords.errors().deadLetterTopics());
         List<Writer> writers = writers(finite);
+        mirrors.requireOwnTopics(writers);
+        jobTopics.forEach((name, job) -> mirrors.requireTables(pipeline.places().place("jobs", name), job));
         writers.forEach(writer -> converters.add(writer.place(), writer.known()));
         var wiring = new Wiring(pipeline, writers, jobTopics, declared);
         wiring.requireInputsOfJobs();
@@ -136,10 +139,13 @@ public final class ShortForm {
     private void addSource(Source source) {
         SourceType type = Types.of(source);
         Draft draft = draft(source.endpoint(), type.connectorClass());
-        Expressions.translate(source, type, draft);
-        badRecords.addTo(draft, type);
+        Expressions.translate(source.asRead(), type, draft);
+        if (!source.mirror()) { // It would delete the last version of a row that is set aside.
+            badRecords.addTo(draft, type);
+        }
         Writer writer = Writer.ofSource(source.endpoint().place(), type, draft.config());
         collisions.checkSource(writer);
+        mirrors.addSource(source, draft, writer);
         sources.add(new SourcePart(source, type, draft, writer));
     }
 
@@ -159,8 +165,9 @@ public final class ShortForm {
         collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
         Expressions.addTo(draft);
         jobOutputs.addTo(draft, type, subscription).forEach(retention::addReadAgain);
+        boolean keepsLastRows = mirrors.addSink(draft, type, subscription);
         if (!type.takesRepeats(draft)) {
-            retention.addAppending(subscription);
+            retention.addAppending(topic -> subscription.reads(topic) && !(keepsLastRows && mirrors.write(topic)));
         }
         if (type.namesTargetsByTopic(sink)) {
             Targets.addTo(draft, input.topics());
@@ -261,8 +268,11 @@ public final class ShortForm {
         if (pipeline.places().has("finite") || sources.isEmpty()) {
             return pipeline.finite();
         }
-        return sources.stream().noneMatch(source -> source.type()
-                        .follows(source.source(), source.draft().config()))
+        return sources.stream()
+                        .noneMatch(source -> source.source().mirror()
+                                ? source.source().follows()
+                                : source.type()
+                                        .follows(source.source(), source.draft().config()))
                 && pipeline.connectors().values().stream()
                         .allMatch(config ->
                                 Part.isSink(config) || Types.ofSource(config).ends(config));

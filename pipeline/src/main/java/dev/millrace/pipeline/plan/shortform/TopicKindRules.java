@@ -9,6 +9,7 @@ import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,13 +59,17 @@ final class TopicKindRules {
     }
 
     void addSource(Writer writer, SourceType type, Map<String, String> config) {
-        RecordKeys keys = type.recordKeys(config);
+        RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
     }
 
     /** Adds a reader that appends records, or whose use of keys is not known. */
     void addAppending(Subscription sink) {
-        readersOfEachRecord.add(sink::reads);
+        addAppending(sink::reads);
+    }
+
+    void addAppending(Predicate<Topics> reads) {
+        readersOfEachRecord.add(reads);
     }
 
     /** Adds a topic that a sink reads from its beginning at each start, for the last row of each key. */

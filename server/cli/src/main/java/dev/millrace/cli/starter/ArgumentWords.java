@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  */
 record ArgumentWords(Path file, GeneratedPipeline pipeline, String sourceArgument) {
 
-    private static final List<String> OPTIONS = List.of("tables", "table", "key", "where", "follow", "cursor");
+    private static final List<String> OPTIONS =
+            List.of("tables", "table", "key", "where", "follow", "cursor", "mirror", "every");
     private static final Pattern KEY_WITH_OPTION =
             Pattern.compile("(?<= )(" + String.join("|", OPTIONS) + "):(?=\\s|$)");
 

@@ -13,16 +13,16 @@ public final class CopySummary {
 
     private CopySummary() {}
 
-    public static List<String> lines(RunReport report) {
+    public static List<String> lines(RunReport report, boolean mirrors) {
         List<String> lines = new ArrayList<>();
-        lines.add(outcome(report));
+        lines.add(outcome(report, mirrors));
         report.parts().forEach(part -> part.warnings().forEach(warning -> lines.add("  warning: " + warning)));
         lines.add("  data in " + report.data());
         lines.replaceAll(TerminalText::line);
         return lines;
     }
 
-    private static String outcome(RunReport report) {
+    private static String outcome(RunReport report, boolean mirrors) {
         long written =
                 report.sinks().values().stream().mapToLong(Long::longValue).sum();
         long filtered = report.parts().stream().mapToLong(Account::filtered).sum();
@@ -30,7 +30,7 @@ public final class CopySummary {
                 .filter(part -> part.kind() == Account.Kind.SINK)
                 .mapToLong(Account::emptyTables)
                 .sum();
-        String rows = Plural.of(written, "row")
+        String rows = Plural.of(written, mirrors ? "change" : "row")
                 + (empty == 0 ? "" : " and " + Plural.of(empty, "empty table"))
                 + String.format(Locale.ROOT, " in %.1f s", report.seconds())
                 + (filtered == 0 ? "" : ", " + Plural.of(filtered, "row") + " filtered");
@@ -43,6 +43,9 @@ public final class CopySummary {
         }
         if (written + filtered + empty > 0) {
             return "Copied " + rows;
+        }
+        if (mirrors) {
+            return "No changes";
         }
         // A warning may name rows that the source has not read.
         boolean warns =

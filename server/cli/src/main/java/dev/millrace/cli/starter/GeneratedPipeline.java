@@ -27,7 +27,9 @@ public final class GeneratedPipeline {
             List<String> key,
             @Nullable String where,
             boolean follow,
-            @Nullable String cursor) {}
+            @Nullable String cursor,
+            boolean mirror,
+            @Nullable String every) {}
 
     /**
      * The place to write.
@@ -67,7 +69,7 @@ public final class GeneratedPipeline {
         choose(source, input.choices(), "from.");
         put(source, "tables", input.tables());
         put(source, "key", input.key());
-        put(source, "where", input.where());
+        put(source, "where", input.mirror() ? null : input.where());
         put(source, "cursor", input.cursor());
 
         Map<String, Object> parts = new LinkedHashMap<>();
@@ -87,6 +89,11 @@ public final class GeneratedPipeline {
             source.put("follow", true);
         }
 
+        if (input.mirror()) {
+            source.put("mirror", true);
+            put(source, "where", input.where());
+        }
+        put(source, "every", input.every());
         file.put("name", name);
         if (!passwords.isEmpty()) {
             Map<String, @Nullable String> withoutDefaults = new LinkedHashMap<>();

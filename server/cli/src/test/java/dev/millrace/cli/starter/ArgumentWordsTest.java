@@ -27,6 +27,8 @@ class ArgumentWordsTest {
                 List.of(),
                 null,
                 false,
+                null,
+                false,
                 null);
 
         assertThat(new ArgumentWords(Path.of("p.yaml"), new GeneratedPipeline(input, null), "FROM").apply(message))

@@ -27,7 +27,8 @@ class CopySummaryTest {
         var report = new RunReport(
                 "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());
 
-        assertThat(CopySummary.lines(report)).containsExactly(outcome, "  warning: late", "  data in data/copy-1");
+        assertThat(CopySummary.lines(report, false))
+                .containsExactly(outcome, "  warning: late", "  data in data/copy-1");
     }
 
     @Test
@@ -35,6 +36,6 @@ class CopySummaryTest {
         List<Account> parts = List.of(new Account("a", Account.Kind.SOURCE, 0, 0, 0, 0, List.of()));
         var report = new RunReport("copy-1", true, false, 2.5, parts, Map.of(), Map.of(), List.of(), "", "", List.of());
 
-        assertThat(CopySummary.lines(report)).startsWith("No new rows: --fresh reads all rows again");
+        assertThat(CopySummary.lines(report, false)).startsWith("No new rows: --fresh reads all rows again");
     }
 }

@@ -38,6 +38,8 @@ class GeneratedPipelineTest {
                         List.of(),
                         where,
                         follow,
+                        null,
+                        false,
                         null),
                 new Output(Location.of(to, folder), GeneratedPipeline.Choices.NONE, null, null));
     }

@@ -29,7 +29,7 @@ final class ElasticsearchSource implements SourceType {
 
     @Override
     public Set<String> keys() {
-        return Set.of("url", "tables", "cursor");
+        return Set.of("url", "tables", "cursor", "mirror");
     }
 
     @Override

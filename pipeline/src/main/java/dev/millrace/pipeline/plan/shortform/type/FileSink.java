@@ -121,7 +121,7 @@ record FileSink(FileFormat format) implements SinkType {
         if (draft.isGiven(TABLES) || hasFolders(draft) || draft.isGiven(TEMPLATE)) {
             return false;
         }
-        draft.set(TABLES, String.join(",", topics));
+        topics.forEach(topic -> draft.add(TABLES, topic, draft.endpoint().place()));
         return true;
     }
 

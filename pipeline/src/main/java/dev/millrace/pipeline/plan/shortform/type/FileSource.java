@@ -38,7 +38,7 @@ record FileSource(FileFormat format) implements SourceType {
 
     @Override
     public Set<String> keys() {
-        return Set.of("path", "url");
+        return Set.of("path", "url", "mirror");
     }
 
     @Override

@@ -40,7 +40,7 @@ final class JdbcSource implements SourceType {
 
     @Override
     public Set<String> keys() {
-        return Set.of("url", "tables", "cursor");
+        return Set.of("url", "tables", "cursor", "mirror");
     }
 
     @Override

@@ -15,7 +15,7 @@ public interface SourceType {
 
     String connectorClass();
 
-    /** Returns the keys that this type takes among path, url, tables and cursor. */
+    /** Returns the keys that this type takes among path, url, tables, cursor and mirror. */
     Set<String> keys();
 
     /**

@@ -59,7 +59,9 @@ public final class Types {
                         "tables",
                         !source.tables().isEmpty(),
                         "cursor",
-                        source.cursor() != null));
+                        source.cursor() != null,
+                        "mirror",
+                        source.mirror()));
         return type;
     }
 

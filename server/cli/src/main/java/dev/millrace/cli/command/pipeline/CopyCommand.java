@@ -68,6 +68,12 @@ public final class CopyCommand implements Command {
                         "where",
                         "EXPRESSION",
                         "Copy only the rows for which this holds, such as 'value.amount > 100'."))
+                .addOption(Command.flag(
+                        "mirror", "Make TO equal to FROM at each run: changed and deleted rows follow too."))
+                .addOption(Command.valued(
+                        "every",
+                        "PAUSE",
+                        "The pause between the comparisons of --mirror --follow, such as 10s. Default: 30s."))
                 .addOption(Command.flag("follow", "Go on with new rows until the command is stopped."))
                 .addOption(Command.valued(
                         "cursor", "COLUMN", "The timestamp column by which new and changed rows of a table are found."))
@@ -102,7 +108,7 @@ public final class CopyCommand implements Command {
             try {
                 return RunCommand.run(
                         runOptions(pipeline, file.file(), invocation),
-                        CopySummary::lines,
+                        report -> CopySummary.lines(report, invocation.has("mirror")),
                         file::byArguments,
                         invocation);
             } catch (PipelineException e) {

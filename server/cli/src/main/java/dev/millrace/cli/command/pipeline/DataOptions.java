@@ -60,7 +60,9 @@ final class DataOptions {
                 names(invocation, "key"),
                 text(invocation, "where").orElse(null),
                 invocation.has("follow"),
-                text(invocation, "cursor").orElse(null));
+                text(invocation, "cursor").orElse(null),
+                invocation.has("mirror"),
+                text(invocation, "every").orElse(null));
     }
 
     /** Refuses an empty value: a shell variable that is not set must not widen a copy. */

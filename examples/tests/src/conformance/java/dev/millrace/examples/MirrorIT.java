@@ -1,0 +1,155 @@
+package dev.millrace.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("long")
+class MirrorIT {
+
+    private static final String PIPELINE = """
+            format: %s
+            sources:
+              shop: {url: "jdbc:sqlite:shop.db", mirror: true, follow: true, every: 200ms}
+            jobs:
+              sums: {source: Sums.java}
+            sinks:
+              copy:   {url: "jdbc:sqlite:copy.db", from: [shop.orders, shop.visits], where: value.amount > 0, select: {twice: value.amount * 2}}
+              report: {url: "jdbc:sqlite:report.db", from: sums}
+            """;
+
+    private static final String JOB = """
+            import dev.millrace.streams.*;
+            import dev.millrace.streams.kstream.*;
+
+            public class Sums implements Job {
+                record Row(String country, long amount) {}
+
+                public Topology build(JobContext context) {
+                    var builder = new StreamsBuilder();
+                    sum(builder.table("shop.orders", Long.class, Row.class), "ordered");
+                    sum(builder.table("shop.visits", String.class, Row.class), "visited");
+                    return builder.build();
+                }
+
+                private static <K> void sum(KTable<K, Row> rows, String topic) {
+                    rows.groupBy((key, row) -> KeyValue.pair(row.country(), row))
+                            .reduce((sum, row) -> new Row(sum.country(), sum.amount() + row.amount()),
+                                    (sum, row) -> new Row(sum.country(), sum.amount() - row.amount()))
+                            .toStream()
+                            .to(topic);
+                }
+            }
+            """;
+
+    @TempDir
+    Path folder;
+
+    private String url(String database) {
+        return "jdbc:sqlite:" + folder.resolve(database + ".db") + "?busy_timeout=60000";
+    }
+
+    private void execute(String database, String script) {
+        Jdbi.create(url(database))
+                .useTransaction(handle -> handle.createScript(script).execute());
+    }
+
+    private List<Map<String, Object>> rows(String database, String table, String query) {
+        boolean exists = !Sql.rows(url(database), "SELECT 1 FROM sqlite_master WHERE name = '" + table + "'")
+                .isEmpty();
+        return exists ? Sql.rows(url(database), query.formatted(table)) : List.of();
+    }
+
+    private void assertTargetsAreEqual() {
+        Map.of("orders", "ordered", "visits", "visited").forEach((table, sums) -> {
+            assertThat(rows("copy", table, "SELECT * FROM %s"))
+                    .containsExactlyInAnyOrderElementsOf(
+                            rows("shop", table, "SELECT *, amount * 2 twice FROM %s WHERE amount > 0"));
+            assertThat(rows("report", sums, "SELECT country, amount FROM %s WHERE amount > 0"))
+                    .containsExactlyInAnyOrderElementsOf(rows(
+                            "shop", table, "SELECT country, sum(amount) amount FROM %s WHERE amount > 0 GROUP BY 1"));
+        });
+    }
+
+    private void change(Random random) {
+        for (String table : List.of("orders", "visits")) {
+            execute("shop", """
+                    DELETE FROM T WHERE rowid %% 7 = %d;
+                    UPDATE T SET amount = (amount + 1) %% 3 WHERE rowid %% 5 = %d;
+                    WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 60) INSERT INTO T (country, amount) SELECT 'C' || (i %% 4), i %% 3 FROM n;
+                    """.formatted(random.nextInt(7), random.nextInt(5)).replace(" T ", " " + table + " "));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"avro", "json"})
+    void filtered_copies_and_sums_follow_tables_with_and_without_a_key_through_a_kill(String format)
+            throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            Files.writeString(folder.resolve("shop.yaml"), PIPELINE.formatted(format));
+            Files.writeString(folder.resolve("Sums.java"), JOB);
+            execute(
+                    "shop",
+                    "CREATE TABLE orders (id INTEGER PRIMARY KEY, country TEXT, amount INTEGER); CREATE TABLE visits (country TEXT, amount INTEGER)");
+            Random random = new Random(1);
+            change(random);
+            for (int start = 0; start < 2; start++) {
+                try (Command run = terminal.start("bin/millrace run shop.yaml")) {
+                    for (int round = 0; round < 3; round++) {
+                        run.awaitResult(this::assertTargetsAreEqual);
+                        change(random);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_copy_becomes_a_mirror_and_neither_an_unfinished_export_nor_a_whole_one_deletes_the_rows_of_others()
+            throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            String copy = "bin/millrace copy items.csv copy.db --key id";
+            Path export = Files.writeString(folder.resolve("items.csv"), "id,name\n1,bolt\n2,nut\n3,washer\n");
+            terminal.run(copy);
+            execute("copy", "INSERT INTO items VALUES (9, 'by hand')");
+            Files.writeString(export, "id,name\n4,pin\n3,washer\n1,long bolt\n");
+            assertThat(terminal.run(copy + " --mirror")).contains("Copied 3 changes");
+            assertThat(terminal.run(copy + " --mirror")).contains("No changes");
+
+            Files.writeString(export, "id,name\n4,pin\n3,was");
+            Command cut = terminal.start(copy + " --mirror");
+
+            assertThat(cut.process().onExit().join().exitValue()).isOne();
+            assertThat(cut.printed()).contains("items.csv ends within a line");
+            assertThat(rows("copy", "items", "SELECT name FROM %s ORDER BY id"))
+                    .map(row -> row.get("name"))
+                    .containsExactly("long bolt", "washer", "pin", "by hand");
+        }
+    }
+
+    @Test
+    void a_field_that_leaves_an_export_becomes_null_and_another_filter_removes_rows() throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            String copy = "bin/millrace copy items.jsonl copy.db --key id --mirror --where ";
+            Path export = Files.writeString(folder.resolve("items.jsonl"), "{\"id\":1}\n{\"id\":2,\"error\":7}\n");
+            terminal.run(copy + "'value.id > 0'");
+            Files.writeString(export, "{\"id\":1}\n{\"id\":2}\n");
+
+            terminal.run(copy + "'value.id > 1'");
+
+            assertThat(rows("copy", "items", "SELECT id, typeof(error) error FROM %s"))
+                    .containsExactly(Map.of("id", 2, "error", "null"));
+        }
+    }
+}

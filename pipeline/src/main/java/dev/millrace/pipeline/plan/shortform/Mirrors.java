@@ -1,0 +1,118 @@
+package dev.millrace.pipeline.plan.shortform;
+
+import dev.millrace.connect.mirror.MirrorSettings;
+import dev.millrace.pipeline.declaration.Endpoint;
+import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.declaration.Source;
+import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.SinkType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.streams.plan.OutputKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Translates {@code mirror} and {@code every}, and makes sure that the readers of a mirror can follow it. */
+final class Mirrors {
+
+    private static final Pattern PAUSE = Pattern.compile("(\\d{1,9}) ?(ms|s|m|min|h|d)");
+
+    private final List<Writer> mirrors = new ArrayList<>();
+
+    void addSource(Source source, Draft draft, Writer writer) {
+        Endpoint endpoint = source.endpoint();
+        if (source.every() != null && !(source.mirror() && source.follows())) {
+            throw endpoint.at("every")
+                    .error("is the pause of a mirror that follows: set mirror and follow, or remove it");
+        }
+        if (!source.mirror()) {
+            return;
+        }
+        if (source.cursor() != null) {
+            throw endpoint.at("cursor").error("a mirror finds changed rows without it: remove it");
+        }
+        draft.set(Mirror.ENABLE, "true", endpoint.at("mirror"));
+        if (source.every() != null) {
+            draft.set(
+                    MirrorSettings.INTERVAL_MS,
+                    Long.toString(pauseMs(source.every(), endpoint.at("every"))),
+                    endpoint.at("every"));
+        } else if (!source.follows()) {
+            draft.set(MirrorSettings.INTERVAL_MS, Long.toString(MirrorSettings.ONCE));
+        }
+        mirrors.add(writer);
+    }
+
+    private static long pauseMs(String text, Place place) {
+        Matcher pause = PAUSE.matcher(text.strip());
+        if (!pause.matches()) {
+            throw place.error("is no pause: write a whole number with ms, s, m, h or d, such as 30s");
+        }
+        TimeUnit unit =
+                switch (pause.group(2)) {
+                    case "ms" -> TimeUnit.MILLISECONDS;
+                    case "s" -> TimeUnit.SECONDS;
+                    case "h" -> TimeUnit.HOURS;
+                    case "d" -> TimeUnit.DAYS;
+                    default -> TimeUnit.MINUTES;
+                };
+        return unit.toMillis(Long.parseLong(pause.group(1)));
+    }
+
+    /** A row that moves from one writer to another could be deleted after its arrival. */
+    void requireOwnTopics(List<Writer> writers) {
+        for (Writer mirror : mirrors) {
+            for (Writer other : writers) {
+                if (!other.equals(mirror) && other.known().stream().anyMatch(mirror.known()::contains)) {
+                    throw mirror.place()
+                            .child("mirror")
+                            .error(other.place() + " writes the same topic: give the mirror a topic of its own");
+                }
+            }
+        }
+    }
+
+    /** A job that only passes changes on may take them as a stream. One that aggregates or joins them would count a row twice. */
+    void requireTables(Place place, JobTopics job) {
+        if (job.outputKeys().values().stream().allMatch(OutputKeys.GIVEN::equals)) {
+            return;
+        }
+        for (String topic : new TreeSet<>(job.inputs())) {
+            if (!job.readAsTables().contains(topic) && topics().anyMatch(mirrored -> mirrored.includes(topic))) {
+                throw place.error("reads the mirror " + topic
+                        + " as a stream, so each version of a row would count: read it with table(\"" + topic
+                        + "\", KEY.class, ROW.class)");
+            }
+        }
+    }
+
+    boolean write(Topics topics) {
+        return topics().anyMatch(topics::equals);
+    }
+
+    /** Makes a sink of files replace them. Returns whether it does. */
+    boolean addSink(Draft sink, SinkType type, Subscription subscription) {
+        List<String> read = topics().filter(subscription::reads)
+                .map(topics -> topics.start() + (topics.isOne() ? "" : "*"))
+                .toList();
+        if (read.isEmpty() || sink.get("output.path").isEmpty() || sink.isGiven("table.topics")) {
+            return false;
+        }
+        if (!type.keepLastRows(read, sink)) {
+            throw sink.endpoint()
+                    .at("config")
+                    .error("a mirror has one file for each table: remove the settings for folders and names of files");
+        }
+        return true;
+    }
+
+    private Stream<Topics> topics() {
+        return mirrors.stream().flatMap(mirror -> mirror.known().stream());
+    }
+}
