@@ -25,7 +25,8 @@ final class SimpleRows {
     static @Nullable SimpleRows of(CsvDialect dialect) {
         boolean isStandard = dialect.quote() != CsvDialect.NONE
                 && dialect.escape() == CsvDialect.NONE
-                && Set.of(CsvDialect.Leniency.RESTORE_FORMULAS).containsAll(dialect.leniencies());
+                && Set.of(CsvDialect.Leniency.RESTORE_FORMULAS, CsvDialect.Leniency.SKIP_NULL_ROWS)
+                        .containsAll(dialect.leniencies());
         return isStandard ? new SimpleRows(dialect.separator(), (char) dialect.quote()) : null;
     }
 

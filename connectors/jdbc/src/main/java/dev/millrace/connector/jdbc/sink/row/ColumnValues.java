@@ -176,15 +176,23 @@ final class ColumnValues {
     /** Refuses the text of a code, such as 01067, +4930 or 12e3. */
     private Object number(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text && Numbers.notFinite(text) == null) {
-            if (CODE.matcher(text).lookingAt()
-                    || (column.kind() == Kind.WHOLE_NUMBER
-                            && EXPONENT.matcher(text).matches())) {
+            if (isCode(column, text)) {
                 throw new ValueException(
                         "is text that would read differently as a number; use a text column, or convert it before");
             }
             loss = Loss.TEXT_AS_NUMBER;
         }
         return value;
+    }
+
+    /** Most numbers pass without a pattern. */
+    private static boolean isCode(ColumnType column, String text) {
+        if (!text.isEmpty() && text.charAt(0) <= '0' && CODE.matcher(text).lookingAt()) {
+            return true;
+        }
+        return column.kind() == Kind.WHOLE_NUMBER
+                && (text.indexOf('e') > 0 || text.indexOf('E') > 0)
+                && EXPONENT.matcher(text).matches();
     }
 
     private static Object whole(Object value) throws ValueException {
