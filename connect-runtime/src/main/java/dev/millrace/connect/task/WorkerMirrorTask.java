@@ -71,7 +71,9 @@ public final class WorkerMirrorTask implements WorkerTask {
     @Override
     public long step(long nowMs, boolean pause) {
         MirrorOutbox outbox = ports.outbox();
-        boolean works = !pause && outbox.isEmpty() && (round != null || nowMs >= nextStartMs);
+        // However short the pause, the parts that start after this one must see it caught up.
+        boolean isDue = nowMs >= nextStartMs && (!isEqual || counters.idle());
+        boolean works = !pause && outbox.isEmpty() && (round != null || isDue);
         if (works) {
             work(nowMs);
         }
@@ -85,7 +87,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             counters.vitals().onPassed();
             counters.vitals().onIdle(true);
         }
-        return pause ? WAIT_MS_MAX : Math.min(WAIT_MS_MAX, nextStartMs - nowMs);
+        return pause ? WAIT_MS_MAX : Math.max(0, Math.min(WAIT_MS_MAX, nextStartMs - nowMs));
     }
 
     private void work(long nowMs) {

@@ -21,7 +21,7 @@ class MirrorIT {
     private static final String PIPELINE = """
             format: %s
             sources:
-              shop: {url: "jdbc:sqlite:shop.db", mirror: true, follow: true, every: 200ms}
+              shop: {url: "jdbc:sqlite:shop.db", mirror: true, follow: true, every: 1ms}
             jobs:
               sums: {source: Sums.java}
             sinks:

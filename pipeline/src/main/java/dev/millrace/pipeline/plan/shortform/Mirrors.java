@@ -78,7 +78,7 @@ final class Mirrors {
         }
     }
 
-    /** A job that only passes changes on may take them as a stream. One that aggregates or joins them would count a row twice. */
+    /** A job that only passes changes on may take them as a stream. An aggregate or a join would count a row twice. */
     void requireTables(Place place, JobTopics job) {
         if (job.outputKeys().values().stream().allMatch(OutputKeys.GIVEN::equals)) {
             return;

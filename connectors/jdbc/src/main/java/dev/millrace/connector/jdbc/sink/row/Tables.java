@@ -117,7 +117,7 @@ public final class Tables {
         return rules.creates() && rules.evolves() && described != null && described.separatesKeys();
     }
 
-    /** Gives a part of the key its own column, in place of one that it has shared with a field. Returns whether that has worked. */
+    /** Gives a part of the key its own column, in place of the column that it has shared with a field. Returns whether that has worked. */
     boolean separateKey(Target target, TableColumn shared, KeyPart part) {
         String name =
                 created(KeyColumns.ownName(part, target.definition().columns().keySet()));
