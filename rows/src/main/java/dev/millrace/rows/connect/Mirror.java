@@ -31,6 +31,12 @@ public final class Mirror {
     /** The header of such a tombstone with the number of equal rows that stay. A reader may never have got the deleted one. */
     public static final String EQUAL_ROWS = "__mirror.equal.rows";
 
+    /**
+     * The header of the changes that a target applies together, with a number in decimal digits. A mirror's numbers grow, and the records
+     * of one number are in one transaction of the brokers, unless they take very long. The rows of a first load have none.
+     */
+    public static final String TRANSACTION = "__mirror.transaction";
+
     private Mirror() {}
 
     /**

@@ -1,0 +1,76 @@
+package dev.millrace.connector.jdbc.source.log;
+
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed changes of a database, in their order. The calls come in this order: {@link #open}, {@link #select}, {@link #resume} or
+ * {@link #begin}, {@link #follow}, {@link #next}. Any failure ends the use of a log, and a new one resumes. One thread.
+ */
+public interface ChangeLog extends AutoCloseable {
+
+    /**
+     * Connects, and checks the server's settings and the user's rights.
+     *
+     * @param stored the last position that is durable; empty without one
+     */
+    void open(Map<String, ?> stored) throws SQLException, NoLogException;
+
+    /** Returns the present versions of all tables and views. Called every few seconds, so it is cheap, and waits for no lock. */
+    Map<TableName, TableVersion> versions() throws SQLException;
+
+    /** Makes the server log these tables, as far as that is safe. Called again after each change of the {@link #versions}. */
+    void select(Set<TableName> tables) throws SQLException;
+
+    /** Goes to the stored position. Returns null, or in a few words the reason why changes behind it may be missing. */
+    @Nullable
+    String resume() throws SQLException;
+
+    /**
+     * Goes to the end of the log. Each later query sees all changes before that position.
+     *
+     * @return the statements with which a transaction sees no others until the first {@link #next}; empty if there are none
+     */
+    List<String> begin() throws SQLException, NoLogException;
+
+    /** Sets the tables that {@link #next} tells of. Their descriptions are the present ones, and the log may have older or newer rows. */
+    void follow(Collection<LoggedTable> tables) throws SQLException;
+
+    /** Returns the next event; null if none has come within the time. */
+    @Nullable
+    LogEvent next(long waitMs) throws SQLException, InterruptedException;
+
+    /** Returns the position behind the last event, also within a transaction. Its values are texts and longs. */
+    Map<String, ?> position();
+
+    /** Returns a test of whether {@link #next} has returned all transactions that a query could see before this call. */
+    BooleanSupplier mark() throws SQLException;
+
+    /** Returns a test of whether queries see all changes of a table that {@link #next} won't return after this call. */
+    Condition visibility(TableName table) throws SQLException;
+
+    /** A question to the server. */
+    interface Condition {
+        boolean holds() throws SQLException;
+    }
+
+    /**
+     * Lets the server free the log before a position, and checks the connection. Called every few seconds, also while no event is taken.
+     *
+     * @return the bytes that the server keeps for this reader; -1 if it keeps none for it
+     */
+    long confirm(Map<String, ?> durable) throws SQLException;
+
+    /** Removes all that the server keeps for this reader. In place of {@link #open}. */
+    void release(Map<String, ?> stored) throws SQLException;
+
+    /** Also ends the waits of another thread. */
+    @Override
+    void close();
+}

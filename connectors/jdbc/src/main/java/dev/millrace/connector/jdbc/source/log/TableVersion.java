@@ -1,0 +1,13 @@
+package dev.millrace.connector.jdbc.source.log;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a table in the catalog.
+ *
+ * @param identity changes when another table takes the name
+ * @param definition changes with the columns, and whenever rows may have changed without an event
+ * @param obstacle why the table must be compared instead, with the remedy; null if the log has its changes
+ */
+public record TableVersion(
+        String identity, String definition, @Nullable String obstacle) {}
