@@ -1,6 +1,7 @@
 package dev.millrace.connect.deploy;
 
 import dev.millrace.connect.mirror.MirrorOffsets;
+import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +37,10 @@ public final class StaleOffsets implements Predicate<Map<String, ? extends @Null
     @Override
     public boolean test(Map<String, ? extends @Nullable Object> partition) {
         if (MirrorOffsets.isOwn(partition)) {
-            return false; // A mirror looks at its topics itself.
+            // A comparison looks at its topics itself.
+            String name = String.valueOf(partition.get(Mirror.PARTITION));
+            return name.startsWith(Mirror.TABLE_PREFIX)
+                    && !established.contains(folded(name.substring(Mirror.TABLE_PREFIX.length())));
         }
         if (established.isEmpty()) {
             return true;

@@ -1,6 +1,9 @@
 package dev.millrace.connect.mirror;
 
+import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,6 +26,8 @@ public final class Comparison {
 
     private static final int FINGERPRINTS_PER_STEP = 50_000;
     private static final int RECORDS_PER_STEP = 1_000;
+    private static final int CHANGED_BYTES_MAX = 16 << 20;
+    private static final int CHANGE_OVERHEAD_BYTES = 128;
 
     /** A seek costs about as much as reading so many records. */
     private static final int SKIPPED_RECORDS_MAX = 20_000;
@@ -38,7 +43,12 @@ public final class Comparison {
     private final MirrorRecords records;
     private final Consumer<ProducerRecord<byte[], byte[]>> out;
     private final Difference difference;
-    private final List<Long> ends;
+
+    /** The keys that a log has changed too late for the difference. */
+    private final Set<ByteBuffer> changed = new HashSet<>();
+
+    private long changedBytes;
+
     private @Nullable Phase phase = () -> addRows(0);
     private boolean hasForeignRows;
 
@@ -60,9 +70,24 @@ public final class Comparison {
         this.snapshot = snapshot;
         this.topic = topic;
         this.records = records;
-        this.out = out;
+        this.out = record -> {
+            if (!changed.contains(ByteBuffer.wrap(record.key()))) {
+                out.accept(record);
+            }
+        };
         this.difference = difference;
-        this.ends = topic.ends(snapshot.topic());
+    }
+
+    /** Leaves a key as it is, because the topic has got a change of it that is not older than the snapshot's row. */
+    void onChange(byte[] key) {
+        if (!difference.addChange(key) && changed.add(ByteBuffer.wrap(key))) {
+            changedBytes += CHANGE_OVERHEAD_BYTES + key.length;
+        }
+    }
+
+    /** Returns whether further changes should wait for the end. */
+    boolean isFull() {
+        return changedBytes > CHANGED_BYTES_MAX;
     }
 
     /** Returns whether further steps are needed. */
@@ -73,7 +98,7 @@ public final class Comparison {
 
     private Phase addRows(int block) {
         if (block == snapshot.blockCount()) {
-            return () -> beginPartition(0);
+            return addRecords(new TopicScan(topic, snapshot.topic()));
         }
         long place = place(block, 0);
         for (ProducerRecord<byte[], byte[]> row : snapshot.read(block)) {
@@ -82,33 +107,23 @@ public final class Comparison {
         return () -> addRows(block + 1);
     }
 
-    private Phase beginPartition(int partition) {
-        if (partition == ends.size()) {
-            return this::compare;
-        }
-        topic.seek(new TopicPartition(snapshot.topic(), partition), 0);
-        return () -> addRecords(partition);
+    private Phase addRecords(TopicScan scan) {
+        return scan.step(this::addRecord) ? () -> addRecords(scan) : this::compare;
     }
 
-    private Phase addRecords(int partition) {
-        if (topic.position() >= ends.get(partition)) {
-            return beginPartition(partition + 1);
+    private void addRecord(ConsumerRecord<byte[], byte[]> record) {
+        if (records.owns(record)) {
+            difference.addRecord(
+                    place(record.partition(), record.offset()),
+                    record.key(),
+                    record.value(),
+                    MirrorRecords.keylessRow(record));
+        } else if (record.value() != null && !hasForeignRows) {
+            hasForeignRows = true;
+            LOG.warn(
+                    "Topic {} has rows of another writer, which this mirror never deletes; give the mirror a topic of its own.",
+                    record.topic());
         }
-        for (ConsumerRecord<byte[], byte[]> record : topic.poll()) {
-            if (records.owns(record)) {
-                difference.addRecord(
-                        place(partition, record.offset()),
-                        record.key(),
-                        record.value(),
-                        MirrorRecords.keylessRow(record));
-            } else if (record.value() != null && !hasForeignRows) {
-                hasForeignRows = true;
-                LOG.warn(
-                        "Topic {} has rows of another writer, which this mirror never deletes; give the mirror a topic of its own.",
-                        record.topic());
-            }
-        }
-        return () -> addRecords(partition);
     }
 
     private Phase compare() {
@@ -120,6 +135,7 @@ public final class Comparison {
 
         private final ExternalSort.Cursor deletes = difference.deletes();
         private int partition = -1;
+        private long missing;
 
         @Override
         public Phase step() {
@@ -132,16 +148,24 @@ public final class Comparison {
                 topic.seek(new TopicPartition(snapshot.topic(), partition), low(next));
             }
             for (ConsumerRecord<byte[], byte[]> record : topic.poll()) {
+                skipTo(record.offset());
                 if (deletes.hasNext() && deletes.peek()[0] == place(partition, record.offset())) {
                     out.accept(records.tombstone(record, deletes.next()[1]));
                 }
             }
-            if (deletes.hasNext() && deletes.peek()[0] < place(partition, topic.position())) {
-                throw new ConnectException(
-                        "Topic " + snapshot.topic()
-                                + " has lost a row that its targets must delete; remove its own retention and its other writers");
-            }
+            skipTo(topic.position());
             return this;
+        }
+
+        /** Compaction removes the record of a key that has changed meanwhile. */
+        private void skipTo(long offset) {
+            for (; deletes.hasNext() && deletes.peek()[0] < place(partition, offset); deletes.next()) {
+                if (++missing > changed.size()) {
+                    throw new ConnectException(
+                            "Topic " + snapshot.topic()
+                                    + " has lost a row that its targets must delete; remove its own retention and its other writers");
+                }
+            }
         }
     }
 

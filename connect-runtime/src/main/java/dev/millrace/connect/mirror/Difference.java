@@ -23,6 +23,9 @@ final class Difference {
     /** As {@link #COPY}, sorts the rows before the records. Those of equal keyless rows have the hash of their made-up key there. */
     private static final long ROW = Long.MIN_VALUE;
 
+    /** As {@link #COPY}, follows the rows of a key that a log has changed. */
+    private static final long CHANGE = ROW + 2;
+
     /** As {@link #VALUE}. */
     private static final long TOMBSTONE = 0;
 
@@ -37,6 +40,7 @@ final class Difference {
     private long rows;
     private long delivered;
     private long replaced = NONE;
+    private boolean isChanged;
 
     Difference(Scratch scratch, ExternalSort.Limits limits) {
         fingerprints = new ExternalSort(scratch, VALUE + 1, limits);
@@ -68,6 +72,14 @@ final class Difference {
                 value == null ? TOMBSTONE : hash(value));
     }
 
+    /** Leaves a key as it is. Returns false if the comparing has begun, so the caller must do that. */
+    boolean addChange(byte[] key) {
+        if (sorted == null) {
+            add(key, false, CHANGE, 0, 0);
+        }
+        return sorted == null;
+    }
+
     private void add(byte[] identity, boolean isKeyless, long copy, long place, long value) {
         ByteBuffer id = ByteBuffer.wrap(digest.digest(identity));
         fingerprints.add(id.getLong(), (id.getLong() << 1) | (isKeyless ? 1 : 0), copy, place, value);
@@ -89,7 +101,9 @@ final class Difference {
             if (print[COPY] == ROW) {
                 lastRow = print;
                 rows = isKeyless ? rows + 1 : 1;
-            } else if (sameParts <= COPY) {
+            } else if (print[COPY] == CHANGE) {
+                isChanged = true;
+            } else if (sameParts <= COPY && !isChanged) {
                 onLastRecordOfKey(print, isKeyless);
             }
             if (sameParts < COPY) {
@@ -112,11 +126,12 @@ final class Difference {
     }
 
     private void onEndOfIdentity() {
-        if (delivered < rows) {
+        if (delivered < rows && !isChanged) {
             sends.add(lastRow[PLACE], rows - delivered, replaced);
         }
         rows = 0;
         delivered = 0;
+        isChanged = false;
         replaced = NONE;
     }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The source offsets of a mirror. That of a topic has the digest of the snapshot that the topic equals, which spares an unchanged
- * table its comparison. Each change clears it, in the same transaction. Without offsets, a mirror only compares more. Thread-safe.
+ * table its comparison. Each change clears it, in the same transaction. Without offsets, a mirror only compares more. The connector sees only
+ * committed offsets, so it can let its database free the log before them. Its reading is thread-safe.
  */
 public final class MirrorOffsets implements OffsetStorageReader {
 
@@ -20,6 +21,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
     private static final String KEY = "key";
 
     private final Map<Map<String, ?>, Map<String, ?>> own = new ConcurrentHashMap<>();
+    private final Map<Map<String, ?>, Map<String, ?>> uncommitted = new HashMap<>();
     private final boolean wasPlainSource;
 
     public MirrorOffsets(Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> stored) {
@@ -55,15 +57,28 @@ public final class MirrorOffsets implements OffsetStorageReader {
 
     /** Returns the columns of the key that a topic's rows have had; empty text if they are not known. */
     String key(String topic) {
-        return own.getOrDefault(Map.of(Mirror.PARTITION, topic), Map.of()).get(KEY) instanceof String key ? key : "";
+        return last(Map.of(Mirror.PARTITION, topic)).get(KEY) instanceof String key ? key : "";
+    }
+
+    private Map<String, ?> last(Map<String, ?> partition) {
+        return uncommitted.getOrDefault(partition, own.getOrDefault(partition, Map.of()));
     }
 
     public boolean has(SourceRecord offset) {
-        return offset.sourceOffset().equals(own.get(offset.sourcePartition()));
+        return offset.sourceOffset().equals(last(offset.sourcePartition()));
     }
 
     public void put(SourceRecord offset) {
-        own.put(offset.sourcePartition(), offset.sourceOffset());
+        uncommitted.put(offset.sourcePartition(), offset.sourceOffset());
+    }
+
+    public void onCommit() {
+        own.putAll(uncommitted);
+        uncommitted.clear();
+    }
+
+    public void onAbort() {
+        uncommitted.clear();
     }
 
     @Override

@@ -52,13 +52,29 @@ public final class MirrorRecords {
         return record;
     }
 
+    /** Marks a record from a log as this mirror's. */
+    ProducerRecord<byte[], byte[]> change(ProducerRecord<byte[], byte[]> record) {
+        record.headers().add(owner);
+        if (record.headers().lastHeader(Mirror.REPLACES) != null) {
+            // Whatever the converter of headers has made of it.
+            record.headers()
+                    .remove(Mirror.REPLACES)
+                    .add(Mirror.REPLACES, record.topic().getBytes(UTF_8));
+        }
+        return record;
+    }
+
     /** The headers of the row name its table, its key's column and its schemas. */
     ProducerRecord<byte[], byte[]> tombstone(ConsumerRecord<byte[], byte[]> row, long equalRows) {
         // A sink may compute a column from the time of a row, and must find that row again.
         Long timestamp = isKeyless(row) && row.timestamp() >= 0 ? row.timestamp() : null;
         var record = new ProducerRecord<byte[], byte[]>(
                 row.topic(), row.partition(), timestamp, row.key(), null, row.headers());
-        record.headers().remove(TableDescription.HEADER).remove(OWNER).add(owner);
+        record.headers()
+                .remove(TableDescription.HEADER)
+                .remove(Mirror.TRANSACTION)
+                .remove(OWNER)
+                .add(owner);
         if (isKeyless(row)) {
             record.headers()
                     .add(Mirror.ROW, Base64.getEncoder().encode(row.value()))

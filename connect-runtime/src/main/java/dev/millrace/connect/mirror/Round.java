@@ -3,11 +3,14 @@ package dev.millrace.connect.mirror;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -16,38 +19,64 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes all rows of a mirror's source once, and then brings each topic up to date. The rows of a new topic are sent at once. All
+ * Takes all rows of some tables once, and then brings their topics up to date. The rows of a new topic are sent at once. All
  * others wait for the end of the reading, so a source that fails before it changes nothing.
  */
 public final class Round {
 
     private static final Logger LOG = LoggerFactory.getLogger(Round.class);
 
-    /** Takes the results in their order. */
-    public interface Output {
-        /** @param record null if only the offset moves */
-        void accept(SourceRecord offset, @Nullable ProducerRecord<byte[], byte[]> record);
+    /** So many changes of a round are one group. */
+    private static final int GROUP_RECORDS_MAX = 50_000;
+
+    /** The means of one comparison at a time. */
+    public record Workspace(TopicReader topics, Scratch scratch) {}
+
+    private final class Table {
+        final Snapshot snapshot;
+        final Comparison comparison;
+        final boolean isNew;
+        final String key;
+
+        /** The offset of the topic's records. */
+        final SourceRecord changing;
+
+        /** Whether the topic will have the snapshot's rows and no others. */
+        boolean isWhole = kind != MirrorSignal.READ_ON;
+
+        @Nullable
+        ProducerRecord<byte[], byte[]> definition;
+
+        @Nullable
+        SourceRecord done;
+
+        Table(String topic, boolean isNew, String key) {
+            this.snapshot = new Snapshot(topic, workspace.scratch());
+            this.isNew = isNew;
+            this.key = key;
+            this.changing = MirrorOffsets.ofTopic(topic, key, "");
+            this.comparison = new Comparison(
+                    snapshot, workspace.topics(), workspace.scratch(), records, record -> send(changing, record));
+        }
     }
 
-    /** @param changing the offset of the topic's records */
-    private record Table(Snapshot snapshot, boolean isNew, String key, SourceRecord changing) {}
-
-    private record Update(Comparison comparison, SourceRecord done) {}
-
-    private final TopicReader topics;
-    private final Scratch scratch;
+    private final MirrorSignal kind;
+    private final Workspace workspace;
     private final MirrorOffsets offsets;
     private final MirrorRecords records;
-    private final Output out;
+    private final MirrorOutput out;
     private final Set<String> known;
+    private Consumer<ProducerRecord<byte[], byte[]>> listener = record -> {};
     private final Map<String, Table> tables = new LinkedHashMap<>();
     private @Nullable Table last;
-    private @Nullable Update update;
     private long compared;
+    private long sent;
 
-    public Round(TopicReader topics, Scratch scratch, MirrorOffsets offsets, MirrorRecords records, Output out) {
-        this.topics = topics;
-        this.scratch = scratch;
+    /** @param kind the signal that begins such a reading */
+    public Round(
+            MirrorSignal kind, Workspace workspace, MirrorOffsets offsets, MirrorRecords records, MirrorOutput out) {
+        this.kind = kind;
+        this.workspace = workspace;
         this.offsets = offsets;
         this.records = records;
         this.out = out;
@@ -57,18 +86,21 @@ public final class Round {
     /** Takes a row, or the record that stands for an empty table, before and after its conversion. */
     public void add(SourceRecord record, ProducerRecord<byte[], byte[]> row) {
         Table table = table(row.topic(), record);
-        if (table.isNew()) {
-            if (row.value() != null) {
-                table.snapshot().note(row);
-            }
-            out.accept(table.changing(), records.row(row, null));
-        } else if (row.value() != null) {
+        if (row.value() == null) {
+            table.snapshot.noteColumns(row);
+            table.definition = row;
+        } else if (table.isNew) {
+            table.snapshot.note(row);
+            ProducerRecord<byte[], byte[]> first = records.row(row, null);
+            out.accept(table.changing, first);
+            listener.accept(first);
+        } else {
             if (row.key() == null && offsets.wasPlainSource() && !known.contains(row.topic())) {
                 throw new ConnectException(
                         "The rows of " + row.topic()
                                 + " have no key, and were copied before their source was a mirror, so they would double; empty their targets, and start again from nothing (--fresh)");
             }
-            table.snapshot().add(row);
+            table.snapshot.add(row);
             compared++;
         }
     }
@@ -78,13 +110,43 @@ public final class Round {
         return compared;
     }
 
+    /** Shows each row and tombstone that is sent. */
+    void listen(Consumer<ProducerRecord<byte[], byte[]>> sentRecords) {
+        listener = sentRecords;
+    }
+
+    /** Adds topics, whether they get rows or not. */
+    void include(List<String> topics) {
+        topics.forEach(topic -> table(topic, null));
+    }
+
+    /** Returns whether a topic has got all rows so far, and no others. */
+    boolean sendsAtOnce(String topic) {
+        Table table = tables.get(topic);
+        return table != null && table.isNew;
+    }
+
+    /** Takes the key of a change from a log. */
+    void onChange(String topic, byte[] key) {
+        Table table = tables.get(topic);
+        if (table != null) {
+            table.isWhole = false;
+            table.comparison.onChange(key);
+        }
+    }
+
+    /** Returns whether further changes should wait for the end. */
+    boolean isFull() {
+        return last != null && last.comparison.isFull();
+    }
+
     /** Only one snapshot has rows in memory. */
     private Table table(String topic, @Nullable SourceRecord row) {
-        if (last != null && last.snapshot().topic().equals(topic)) {
+        if (last != null && last.snapshot.topic().equals(topic)) {
             return last;
         }
         if (last != null) {
-            last.snapshot().flush();
+            last.snapshot.flush();
         }
         last = tables.computeIfAbsent(topic, absent -> open(topic, row));
         return last;
@@ -92,14 +154,16 @@ public final class Round {
 
     /** With another key, all rows would be deleted, and the targets would then refuse the new ones. */
     private Table open(String topic, @Nullable SourceRecord first) {
-        boolean isNew = topics.ends(topic).stream().allMatch(end -> end == 0);
+        boolean isNew = kind == MirrorSignal.READ_ON
+                || (kind == MirrorSignal.READ
+                        && workspace.topics().ends(topic).stream().allMatch(end -> end == 0));
         String before = offsets.key(topic);
         String key = first == null ? before : keyOf(first);
         if (!isNew && !before.isEmpty() && !before.equals(key)) {
             throw new ConnectException(Printable.line("The key of " + topic + " has changed from " + before + " to "
                     + key + "; restore it, or drop the targets' tables and start again from nothing (--fresh)"));
         }
-        return new Table(new Snapshot(topic, scratch), isNew, key, MirrorOffsets.ofTopic(topic, key, ""));
+        return new Table(topic, isNew, key);
     }
 
     private static String keyOf(SourceRecord row) {
@@ -112,38 +176,54 @@ public final class Round {
                 : Fields.areIn(row.key()) ? Fields.names(row.key()).toString() : "one value";
     }
 
-    /** @param read the topics whose tables the source has read, with or without rows */
+    /** @param read the topics of all tables that the source has, with or without rows */
     public void endReading(List<String> read) {
-        read.forEach(topic -> table(topic, null));
+        include(read);
         known.removeAll(tables.keySet());
         if (!known.isEmpty()) {
-            LOG.warn(
-                    "The source has no table for {}, so its rows stay in the targets as they are; restore the table, or drop those targets.",
-                    String.join(", ", known));
+            LOG.warn("{}", Mirror.missingTables(known));
         }
     }
 
     /** Does a bounded part of the work after the reading. Returns whether more is left. */
     public boolean step() {
-        if (update != null) {
-            if (!update.comparison().step()) {
-                out.accept(update.done(), null);
-                update = null;
-            }
-        } else if (!tables.isEmpty()) {
+        if (!tables.isEmpty()) {
             Table table = tables.values().iterator().next();
-            Snapshot snapshot = table.snapshot();
-            tables.remove(snapshot.topic());
-            SourceRecord done = MirrorOffsets.ofTopic(snapshot.topic(), table.key(), snapshot.digest());
-            if (table.isNew()) {
-                out.accept(done, null);
-            } else if (!offsets.has(done)) {
-                update = new Update(
-                        new Comparison(
-                                snapshot, topics, scratch, records, record -> out.accept(table.changing(), record)),
-                        done);
+            if (!step(table)) {
+                tables.remove(table.snapshot.topic());
             }
         }
-        return update != null || !tables.isEmpty();
+        if (tables.isEmpty() || sent >= GROUP_RECORDS_MAX) {
+            out.endGroup();
+        }
+        return !tables.isEmpty();
+    }
+
+    private boolean step(Table table) {
+        if (table.done == null) {
+            table.done = MirrorOffsets.ofTopic(table.snapshot.topic(), table.key, table.snapshot.digest());
+        }
+        if (!table.isNew && offsets.has(table.done)) {
+            return false;
+        }
+        if (!table.isNew && table.comparison.step()) {
+            return true;
+        }
+        if (table.isWhole) {
+            // Its made-up key may be that of a row, so only an empty topic gets it.
+            if (table.definition != null && table.snapshot.isEmpty()) {
+                out.accept(table.changing, records.row(table.definition, null));
+            }
+            out.accept(table.done, null);
+        }
+        return false;
+    }
+
+    private void send(SourceRecord offset, ProducerRecord<byte[], byte[]> record) {
+        if (sent++ == 0) {
+            out.beginGroup();
+        }
+        out.accept(offset, record);
+        listener.accept(record);
     }
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.mirror;
 
+import java.nio.LongBuffer;
+
 /** A temporary file of blocks. A failure is an unchecked exception that names the remedy. One thread. */
 public interface Scratch extends AutoCloseable {
 
@@ -7,6 +9,9 @@ public interface Scratch extends AutoCloseable {
     long append(byte[] block);
 
     byte[] read(long position);
+
+    /** Returns new zeros in the file, which the system keeps in memory while it has room. */
+    LongBuffer map(int count);
 
     static long after(long position, byte[] block) {
         return position + Integer.BYTES + block.length;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
+import dev.millrace.rows.connect.TableDescription;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class Snapshot {
 
     private BinaryOutput open = new BinaryOutput();
     private long openBytes;
+    private boolean isEmpty = true;
 
     /** Most rows have the headers of the row before. */
     private @Nullable Headers lastHeaders;
@@ -46,6 +48,10 @@ public final class Snapshot {
         return topic;
     }
 
+    boolean isEmpty() {
+        return isEmpty;
+    }
+
     /** Adds a row to the {@link #digest} only. */
     public void note(ProducerRecord<byte[], byte[]> row) {
         digest.update(ByteBuffer.allocate(2 * Integer.BYTES)
@@ -56,6 +62,12 @@ public final class Snapshot {
             digest.update(row.key());
         }
         digest.update(row.value());
+        isEmpty = false;
+    }
+
+    /** Adds the columns of an empty table to the {@link #digest}. */
+    void noteColumns(ProducerRecord<byte[], byte[]> definition) {
+        definition.headers().headers(TableDescription.HEADER).forEach(header -> digest.update(header.value()));
     }
 
     /** Returns a text that only the same rows in the same order have. Call it once. */

@@ -215,17 +215,30 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     }
 
     private void obey(Request request) {
-        if (request == Request.ABORT && open) {
+        if (request == Request.ABORT) {
+            abort();
+        }
+        if (request != Request.NONE) {
+            // Aborted records count as read: their offsets are committed in a transaction of their own.
+            commit(lastCommitMs);
+        }
+    }
+
+    private void abort() {
+        if (open) {
             producer.abortTransaction();
             open = false;
             records.onAbort(settings.counters());
             lettersSent = 0;
             sent.clear();
         }
-        if (request != Request.NONE) {
-            // Aborted records count as read: their offsets are committed in a transaction of their own.
-            commit(lastCommitMs);
-        }
+    }
+
+    /** Undoes the records and offsets since the last commit. */
+    void rollBack() {
+        abort();
+        offsets.clear();
+        uncommitted = 0;
     }
 
     private void commit(long nowMs) {

@@ -1,31 +1,55 @@
 package dev.millrace.connect.task;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.MirrorOffsets;
-import dev.millrace.connect.mirror.Round;
+import dev.millrace.connect.mirror.MirrorOutput;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the changes of one step of a mirror until the producer has taken them. Only they count as read. Task's thread only. */
-public final class MirrorOutbox implements Round.Output {
+/**
+ * Holds the changes of one step of a mirror until the producer has taken them, and ends transactions between groups. Only these changes
+ * count as read. Task's thread only.
+ */
+public final class MirrorOutbox implements MirrorOutput {
+
+    /** After a step with so many records, more are likely to follow at once. */
+    private static final int BACKLOG_RECORDS = 100;
+
+    /** A longer group is divided, well before its transaction would time out. */
+    private static final long GROUP_MS_MAX = 20_000;
+
+    private static final int GROUPS_PER_MS = 1_000;
 
     private record Change(SourceRecord offset, @Nullable ProducerRecord<byte[], byte[]> record) {}
 
-    private final SourceDelivery delivery;
+    private final ExactlyOnceDelivery delivery;
     private final TopicEnsurer topics;
     private final TopicsInUse topicsInUse;
     private final TaskCounters counters;
     private final MirrorOffsets offsets;
     private final Queue<Change> changes = new ArrayDeque<>();
-    private @Nullable SourceRecord lastOffset;
+    private final Set<String> uncommittedTopics = new HashSet<>();
+    private @Nullable Map<String, ?> lastOffset;
+    private @Nullable Header group;
+    private long lastGroup;
+    private long transactionStartMs;
+    private boolean mustCommit;
 
     public MirrorOutbox(
-            SourceDelivery delivery,
+            ExactlyOnceDelivery delivery,
             TopicEnsurer topics,
             TopicsInUse topicsInUse,
             TaskCounters counters,
@@ -46,34 +70,93 @@ public final class MirrorOutbox implements Round.Output {
         if (record == null && offsets.has(offset)) {
             return;
         }
-        if (!offset.equals(lastOffset)) {
+        if (record == null || offset.sourceOffset() != lastOffset) {
             offsets.put(offset);
-            lastOffset = offset;
+            lastOffset = offset.sourceOffset();
         }
-        counters.in(record == null ? 0 : 1);
+        if (record != null) {
+            counters.in(1);
+            uncommittedTopics.add(record.topic());
+            if (group != null) {
+                record.headers().add(group);
+            }
+        }
         changes.add(new Change(offset, record));
+    }
+
+    @Override
+    public void beginGroup() {
+        if (group == null) {
+            group = new RecordHeader(
+                    Mirror.TRANSACTION, Long.toString(++lastGroup).getBytes(UTF_8));
+        }
+    }
+
+    @Override
+    public void endGroup() {
+        group = null;
+    }
+
+    @Override
+    public boolean isInGroup() {
+        return group != null;
+    }
+
+    @Override
+    public boolean isUncommitted(String topic) {
+        return uncommittedTopics.contains(topic);
+    }
+
+    @Override
+    public void commit() {
+        mustCommit = true;
+    }
+
+    /** Undoes the open transaction if its last group won't be finished, and has it committed otherwise. */
+    void settle() {
+        mustCommit = true;
+        if (group != null) {
+            counters.dropped((int)
+                    changes.stream().filter(change -> change.record() != null).count());
+            changes.clear();
+            group = null;
+            lastOffset = null;
+            delivery.rollBack();
+            offsets.onAbort();
+        }
+    }
+
+    boolean isCommitted() {
+        return changes.isEmpty() && delivery.uncommitted() == 0;
     }
 
     boolean isEmpty() {
         return changes.isEmpty();
     }
 
-    /** Sends the changes, or commits the earlier ones if there are none. Those that the producer can't take now stay. */
-    void send(long stepStartMs) {
-        delivery.throwIfFailed();
+    /** Sends the changes, and commits if that is due. Those that the producer can't take now stay. */
+    void send(long nowMs) {
         counters.vitals().onCall(Vitals.Call.BROKERS);
-        if (changes.isEmpty()) {
-            delivery.idle(stepStartMs);
-        } else {
-            delivery.batchBegan(stepStartMs, changes.size());
-            try {
-                for (; !changes.isEmpty(); changes.remove()) {
-                    send(changes.element());
-                }
-                delivery.batchEnded(stepStartMs);
-            } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
-                counters.waitAfter(Failures.reason(e));
+        lastGroup = Math.max(lastGroup, nowMs * GROUPS_PER_MS);
+        if (delivery.uncommitted() == 0) {
+            transactionStartMs = nowMs;
+        }
+        long ageMsMax =
+                group != null ? GROUP_MS_MAX : changes.size() < BACKLOG_RECORDS ? 0 : GroupedPolls.TRANSACTION_MS_MAX;
+        try {
+            for (; !changes.isEmpty(); changes.remove()) {
+                send(changes.element());
             }
+            if (mustCommit || Math.abs(nowMs - transactionStartMs) >= ageMsMax) {
+                delivery.batchEnded(nowMs);
+                offsets.onCommit();
+                uncommittedTopics.clear();
+                mustCommit = false;
+            } else {
+                delivery.hold();
+            }
+        } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
+            counters.waitAfter(Failures.reason(e));
         }
         counters.uncommitted(delivery.uncommitted());
     }
@@ -93,6 +176,6 @@ public final class MirrorOutbox implements Round.Output {
     }
 
     void close(boolean failed) {
-        delivery.close(failed);
+        delivery.close(failed || group != null || !changes.isEmpty());
     }
 }

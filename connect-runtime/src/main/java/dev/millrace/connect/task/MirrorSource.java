@@ -1,7 +1,9 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.rows.connect.Mirror;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,7 +15,7 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all rows of a mirror, each time with a new task of its connector. Task's thread only. */
+/** Reads all rows of a mirror, each time with a new task of its connector. A task that follows a log has no end. Task's thread only. */
 public final class MirrorSource {
 
     private final Supplier<SourceTask> tasks;
@@ -38,11 +40,15 @@ public final class MirrorSource {
         this.declaredTopics = declaredTopics;
     }
 
-    void start() {
+    void start(boolean allowsLog) {
         SourceTaskContext context = contexts.apply(metrics);
         task = tasks.get();
         task.initialize(context);
-        task.start(context.configs());
+        Map<String, String> settings = new HashMap<>(context.configs());
+        if (!allowsLog) {
+            settings.put(Mirror.USES_LOG, "false");
+        }
+        task.start(settings);
     }
 
     boolean isReading() {

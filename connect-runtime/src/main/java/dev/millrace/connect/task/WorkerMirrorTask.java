@@ -1,24 +1,25 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorRecords;
-import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.mirror.Round;
-import dev.millrace.connect.mirror.Scratch;
-import dev.millrace.connect.mirror.TopicReader;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.connect.MirrorSignal;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the {@linkplain Round rounds} of a mirror step by step. A bad row ends a round: leaving it out would delete its last version. */
+/** Runs the {@linkplain Round rounds} of a mirror step by step, or {@linkplain LogRelay relays} the log that its source follows. */
 public final class WorkerMirrorTask implements WorkerTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerMirrorTask.class);
@@ -28,17 +29,18 @@ public final class WorkerMirrorTask implements WorkerTask {
     private static final long WAIT_MS_MAX = 1_000;
 
     /** @param runId a text that no other run of the task has, and that sorts after theirs */
-    public record Ports(MirrorSource source, MirrorOutbox outbox, TopicReader topics, Scratch scratch, String runId) {}
+    public record Ports(MirrorSource source, MirrorOutbox outbox, LogRelay.Ports work, String runId) {}
 
     private final SourceTaskSettings settings;
-    private final MirrorSettings schedule;
-    private final Transformations<SourceRecord> transformations;
-    private final Converters converters;
+    private final MirrorSchedule schedule;
+    private final MirrorConversion conversion;
     private final Ports ports;
     private final MirrorRecords records;
     private final TaskCounters counters;
 
     private @Nullable Round round;
+    private @Nullable LogRelay relay;
+    private boolean allowsLog = true;
     private long roundStartMs;
     private long nextStartMs = Long.MIN_VALUE;
     private boolean isEqual;
@@ -46,15 +48,10 @@ public final class WorkerMirrorTask implements WorkerTask {
     private long keysMade;
 
     public WorkerMirrorTask(
-            SourceTaskSettings settings,
-            MirrorSettings schedule,
-            Transformations<SourceRecord> transformations,
-            Converters converters,
-            Ports ports) {
+            SourceTaskSettings settings, MirrorSchedule schedule, MirrorConversion conversion, Ports ports) {
         this.settings = settings;
         this.schedule = schedule;
-        this.transformations = transformations;
-        this.converters = converters;
+        this.conversion = conversion;
         this.ports = ports;
         this.records = new MirrorRecords(
                 settings.id().connector(), ports.outbox().offsets().wasPlainSource(), this::newKey);
@@ -64,35 +61,54 @@ public final class WorkerMirrorTask implements WorkerTask {
     }
 
     private ProducerRecord<byte[], byte[]> newKey(String topic) {
-        String key = ports.runId() + "-" + HexFormat.of().toHexDigits(keysMade++, 10);
-        return converters.toBroker(new SourceRecord(null, null, topic, Schema.STRING_SCHEMA, key, null, null));
+        return conversion.key(topic, ports.runId() + "-" + HexFormat.of().toHexDigits(keysMade++, 10));
     }
 
     @Override
     public long step(long nowMs, boolean pause) {
         MirrorOutbox outbox = ports.outbox();
+        if (pause && relay != null) {
+            end(nowMs); // PostgreSQL does not shut down while a reader of its log lags.
+        }
         // However short the pause, the parts that start after this one must see it caught up.
         boolean isDue = nowMs >= nextStartMs && (!isEqual || counters.idle());
-        boolean works = !pause && outbox.isEmpty() && (round != null || isDue);
+        boolean works = !pause && outbox.isEmpty() && (round != null || relay != null || isDue);
         if (works) {
             work(nowMs);
         }
         boolean rests = !works && outbox.isEmpty();
         outbox.send(nowMs);
+        if (relay != null && relay.hasCaughtUp()) {
+            hasBeenEqual = true;
+            showIdle(outbox.isCommitted());
+        }
         if (!rests) {
             return outbox.isEmpty() ? 0 : SEND_RETRY_MS;
         }
         if (isEqual) {
-            counters.idle(true);
-            counters.vitals().onPassed();
-            counters.vitals().onIdle(true);
+            showIdle(true);
         }
         return pause ? WAIT_MS_MAX : Math.max(0, Math.min(WAIT_MS_MAX, nextStartMs - nowMs));
     }
 
+    private void showIdle(boolean isIdle) {
+        counters.idle(isIdle);
+        if (isIdle) {
+            counters.vitals().onPassed();
+            counters.vitals().onIdle(true);
+        } else {
+            counters.vitals().onBusy();
+        }
+    }
+
     private void work(long nowMs) {
         try {
-            if (round == null) {
+            if (relay != null) {
+                roundStartMs = nowMs;
+                counters.vitals().onCall(Vitals.Call.POLL);
+                relay.step(ports.source()::poll);
+                counters.ledger().onCompared(relay.compared());
+            } else if (round == null) {
                 begin(nowMs);
             } else if (ports.source().isReading()) {
                 read(round);
@@ -103,49 +119,59 @@ public final class WorkerMirrorTask implements WorkerTask {
             }
         } catch (TaskStoppingException e) {
             end(nowMs);
+        } catch (MirrorConversion.UnfitForLogException e) {
+            LOG.warn(
+                    "The mirror compares instead of reading the log, because {}; move them to the sinks.",
+                    e.getMessage());
+            allowsLog = false;
+            end(nowMs);
         } catch (KafkaException e) {
-            Failures.throwIfOutOfMemory(e);
-            // A task passes the failure of its reading thread on as a cause.
-            boolean passes = e instanceof RetriableException
-                    || e.getCause() instanceof RetriableException
-                    || e instanceof org.apache.kafka.common.errors.RetriableException;
-            // The input of a mirror that has worked may be in the middle of its replacement.
-            if (!passes && !(schedule.follows() && hasBeenEqual)) {
-                throw e;
-            }
-            counters.waitAfter(Failures.reason(e));
-            LOG.info("The source will be read again: task={} error={}", settings.id(), e.toString());
-            end(passes ? nowMs + READ_RETRY_MS : schedule.nextStartMs(roundStartMs, nowMs));
+            onFailure(e, nowMs);
+        }
+    }
+
+    private void onFailure(KafkaException e, long nowMs) {
+        Failures.throwIfOutOfMemory(e);
+        // A task passes the failure of its reading thread on as a cause.
+        boolean passes = e instanceof RetriableException
+                || e.getCause() instanceof RetriableException
+                || e instanceof org.apache.kafka.common.errors.RetriableException;
+        String badTopic = passes ? null : conversion.failedTopic();
+        // The input of a mirror that has worked may be in the middle of its replacement.
+        if (!passes && badTopic == null && !(schedule.follows() && hasBeenEqual)) {
+            throw e;
+        }
+        counters.waitAfter(Failures.reason(e));
+        LOG.info("The source will be read again: task={} error={}", settings.id(), e.toString());
+        end(passes || badTopic != null ? nowMs + READ_RETRY_MS : schedule.nextStartMs(roundStartMs, nowMs));
+        if (badTopic != null) {
+            // The log keeps a bad row after its correction, so its table is read instead.
+            ports.outbox()
+                    .accept(MirrorSignal.STORE.toRecord(List.of(), Mirror.tablePartition(badTopic), Map.of()), null);
         }
     }
 
     private void begin(long nowMs) {
         isEqual = false;
         roundStartMs = nowMs;
-        round = new Round(ports.topics(), ports.scratch(), ports.outbox().offsets(), records, ports.outbox());
-        counters.idle(false);
-        counters.vitals().onBusy();
+        conversion.begin(false);
+        round = new Round(
+                MirrorSignal.READ, ports.work().readings(), ports.outbox().offsets(), records, ports.outbox());
+        showIdle(false);
         counters.vitals().onCall(Vitals.Call.PLUGIN);
-        ports.source().start();
+        ports.source().start(allowsLog);
     }
 
     private void read(Round reading) {
         counters.vitals().onCall(Vitals.Call.POLL);
-        ErrorHandler errors = settings.errors();
         for (SourceRecord record : ports.source().poll()) {
-            if (record.topic() == null) {
+            if (record.topic() != null) {
+                conversion.addRow(record, reading);
+            } else if (MirrorSignal.of(record) == MirrorSignal.FOLLOW) {
+                conversion.begin(true);
+                relay = new LogRelay(ports.work(), conversion, ports.outbox().offsets(), records, ports.outbox());
+            } else {
                 ports.outbox().accept(record, null);
-                continue;
-            }
-            errors.processing(record);
-            try {
-                SourceRecord transformed = transformations.apply(record, errors);
-                if (transformed != null) {
-                    reading.add(transformed, converters.toBroker(transformed, errors));
-                }
-            } catch (RecordSkippedException e) {
-                throw new ConnectException(
-                        "A mirror can't set a row aside; correct it: " + counters.lastRecordError(), e);
             }
         }
         counters.ledger().onCompared(reading.compared());
@@ -155,19 +181,26 @@ public final class WorkerMirrorTask implements WorkerTask {
     }
 
     private void end(long nextMs) {
-        round = null;
         nextStartMs = nextMs;
+        showIdle(false);
+        ports.outbox().settle();
+        release();
+    }
+
+    private void release() {
+        round = null;
+        relay = null;
         counters.ledger().onCompared(0);
-        ports.scratch().close();
+        ports.work().close();
         ports.source().stop();
     }
 
     @Override
     public void close(boolean failed) {
-        try (transformations) {
+        try (conversion) {
             ports.outbox().close(failed);
         } finally {
-            end(Long.MAX_VALUE);
+            release();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.millrace.connect.worker.job.JobSettings;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** A file without a name where the system allows that, so that a kill leaves nothing behind. */
 final class ScratchFile implements Scratch {
 
+    private static final int ZEROS_BYTES_MAX = 64 << 10;
+
     private final Path folder;
     private @Nullable FileChannel file;
 
@@ -26,19 +29,40 @@ final class ScratchFile implements Scratch {
     @Override
     public long append(byte[] block) {
         try {
-            if (file == null) {
-                file = FileChannel.open(
-                        Files.createTempFile(Files.createDirectories(folder), ".", ".rows"),
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE);
-            }
+            FileChannel file = open();
             long position = file.position();
             ByteBuffer[] parts = {ByteBuffer.allocate(Integer.BYTES).putInt(0, block.length), ByteBuffer.wrap(block)};
             while (parts[0].hasRemaining() || parts[1].hasRemaining()) {
                 file.write(parts);
             }
             return position;
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private FileChannel open() throws IOException {
+        if (file == null) {
+            file = FileChannel.open(
+                    Files.createTempFile(Files.createDirectories(folder), ".", ".rows"),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        }
+        return file;
+    }
+
+    /** Writes the zeros, so that a full disk shows here. */
+    @Override
+    public LongBuffer map(int count) {
+        try {
+            long start = open().position();
+            long bytes = (long) count * Long.BYTES;
+            for (ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(bytes, ZEROS_BYTES_MAX));
+                    open().position() < start + bytes; ) {
+                open().write(zeros.clear());
+            }
+            return open().map(FileChannel.MapMode.READ_WRITE, start, bytes).asLongBuffer();
         } catch (IOException e) {
             throw failure(e);
         }

@@ -2,8 +2,10 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorSettings;
+import dev.millrace.connect.mirror.Round;
 import dev.millrace.connect.plan.Desired;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
@@ -15,6 +17,7 @@ import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
 import dev.millrace.connect.task.GroupedPolls;
+import dev.millrace.connect.task.MirrorConversion;
 import dev.millrace.connect.task.MirrorOutbox;
 import dev.millrace.connect.task.MirrorSource;
 import dev.millrace.connect.task.SinkRecovery;
@@ -46,6 +49,8 @@ import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSchedule;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -63,6 +68,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Uuid;
@@ -199,6 +205,25 @@ final class TaskFactory implements TaskThread.Parts {
                             .sourceQueue(producer, producerSettings, topics));
         }
         Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
+        thread.counters().declareRemaining(remaining(ofTask));
+        if (Mirror.isEnabled(connectorConfig)) {
+            MirrorSettings.requireFitting(
+                    connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
+            var delivery = new ExactlyOnceDelivery(
+                    settings, producer, offsets, boundary(connectorConfig), requests, closeTimeout);
+            thread.onAbandon(delivery::abandon);
+            new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
+            var stored = new MirrorOffsets(offsets.all());
+            return new WorkerMirrorTask(
+                    settings,
+                    MirrorSchedule.of(connectorConfig),
+                    new MirrorConversion(settings, transformations, converters, requestBytesMax(producerSettings)),
+                    new WorkerMirrorTask.Ports(
+                            mirrorSource(taskConfig, owner, stored, ofTask),
+                            new MirrorOutbox(delivery, topics, topicsInUse(owner.task()), thread.counters(), stored),
+                            mirrorWork(owner, held),
+                            Long.toHexString(clock.millis())));
+        }
         SourceDelivery delivery;
         OffsetStorageReader reader = offsets;
         if (exactlyOnce) {
@@ -215,28 +240,7 @@ final class TaskFactory implements TaskThread.Parts {
             delivery = new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
         }
         thread.onAbandon(delivery::abandon);
-        thread.counters().declareRemaining(remaining(ofTask));
-        if (Mirror.isEnabled(connectorConfig)) {
-            MirrorSettings.requireFitting(
-                    connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
-            new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
-            var stored = new MirrorOffsets(offsets.all());
-            return new WorkerMirrorTask(
-                    settings,
-                    MirrorSettings.of(connectorConfig),
-                    transformations,
-                    converters,
-                    new WorkerMirrorTask.Ports(
-                            mirrorSource(taskConfig, owner, stored, ofTask),
-                            new MirrorOutbox(delivery, topics, topicsInUse(owner.task()), thread.counters(), stored),
-                            new MirrorTopics(
-                                    clients.writesElsewhere(owner)
-                                            ? held(held, clients.targetAdmin(owner))
-                                            : adminFor(owner, held),
-                                    held(held, clients.mirrorConsumer(owner))),
-                            new ScratchFile(config.jobs().stateDir()),
-                            Long.toHexString(clock.millis())));
-        }
+
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
         SourceContext context = new SourceContext(taskConfig, reader, asked ? requests : null, ofTask);
         thread.counters().idleOnlyWhen(caughtUp(ofTask));
@@ -262,6 +266,22 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
+    }
+
+    private static int requestBytesMax(Map<String, Object> producerSettings) {
+        String name = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
+        return Integer.parseInt(String.valueOf(producerSettings.getOrDefault(
+                        name, ProducerConfig.configDef().defaultValues().get(name)))
+                .strip());
+    }
+
+    private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {
+        Admin ofTopics =
+                clients.writesElsewhere(owner) ? held(held, clients.targetAdmin(owner)) : adminFor(owner, held);
+        Path folder = config.jobs().stateDir();
+        Supplier<Round.Workspace> workspaces = () -> new Round.Workspace(
+                held(held, new MirrorTopics(ofTopics, () -> clients.mirrorConsumer(owner))), new ScratchFile(folder));
+        return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder));
     }
 
     private MirrorSource mirrorSource(

@@ -4,20 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.connect.MirrorSignal;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,10 +41,6 @@ class ComparisonTest {
                 "t", sign < 0 ? null : text.substring(0, sign).getBytes(UTF_8), text.getBytes(UTF_8));
     }
 
-    private static String text(ProducerRecord<byte[], byte[]> change) {
-        return change.value() == null ? "-" + new String(change.key(), UTF_8) : new String(change.value(), UTF_8);
-    }
-
     private List<ProducerRecord<byte[], byte[]>> compare(List<String> rows) {
         var snapshot = new Snapshot("t", scratch);
         for (int i = 0; i < rows.size(); i++) {
@@ -65,14 +57,8 @@ class ComparisonTest {
 
     /** @param read the topics that the source names at its end; null if it fails before */
     private List<String> round(List<String> read, String... rows) {
-        List<String> changes = new ArrayList<>();
-        var round = new Round(topic, scratch, offsets, records, (offset, record) -> {
-            offsets.put(offset);
-            if (record != null) {
-                topic.append(record);
-                changes.add(text(record));
-            }
-        });
+        var out = new TopicOutput(topic, offsets);
+        var round = new Round(MirrorSignal.READ, new Round.Workspace(topic, scratch), offsets, records, out);
         Stream.of(rows)
                 .map(ComparisonTest::row)
                 .forEach(row -> round.add(new SourceRecord(null, null, "t", null, row.key(), null, row.value()), row));
@@ -80,7 +66,8 @@ class ComparisonTest {
             round.endReading(read);
             while (round.step()) {}
         }
-        return changes;
+        out.sent.removeAll(List.of("[", "]"));
+        return out.sent;
     }
 
     private List<String> round(String... rows) {
@@ -173,78 +160,5 @@ class ComparisonTest {
                         .toArray())
                 .isEqualTo(Arrays.stream(numbers).sorted().toArray());
         assertThat(sorted.hasNext()).isFalse();
-    }
-
-    private static final class Blocks implements Scratch {
-
-        private final Map<Long, byte[]> blocks = new HashMap<>();
-        private long end;
-
-        @Override
-        public long append(byte[] block) {
-            long position = end;
-            blocks.put(position, block);
-            end = Scratch.after(position, block);
-            return position;
-        }
-
-        @Override
-        public byte[] read(long position) {
-            return blocks.get(position);
-        }
-
-        @Override
-        public void close() {
-            blocks.clear();
-        }
-    }
-
-    /** Has three partitions, and a gap after each record. New keys go to them in turn. */
-    private static final class Topic implements TopicReader {
-
-        final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
-        TopicPartition partition;
-        private long end;
-        private long position;
-
-        void append(ProducerRecord<byte[], byte[]> sent) {
-            var record = new ConsumerRecord<>(
-                    "t", Objects.requireNonNullElse(sent.partition(), (int) end % 3), end, sent.key(), sent.value());
-            sent.headers().forEach(record.headers()::add);
-            log.add(record);
-            end += 2;
-        }
-
-        Collection<ConsumerRecord<byte[], byte[]>> lastOfEachKey() {
-            Map<String, ConsumerRecord<byte[], byte[]>> last = new HashMap<>();
-            log.forEach(record -> last.put(record.partition() + "/" + new String(record.key(), UTF_8), record));
-            return Set.copyOf(last.values());
-        }
-
-        @Override
-        public List<Long> ends(String name) {
-            return List.of(end, end, end);
-        }
-
-        @Override
-        public void seek(TopicPartition next, long offset) {
-            partition = next;
-            position = offset;
-        }
-
-        @Override
-        public List<ConsumerRecord<byte[], byte[]>> poll() {
-            var next = log.stream()
-                    .filter(record -> record.partition() == partition.partition() && record.offset() >= position)
-                    .limit(20)
-                    .toList();
-            position = next.isEmpty() ? end : next.get(next.size() - 1).offset() + 1;
-            return next;
-        }
-
-        @Override
-        public long position() {
-            return position;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect;
 
+import java.util.Collection;
 import java.util.Map;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -13,11 +14,23 @@ public final class Mirror {
     /** The setting that makes a source a mirror. */
     public static final String ENABLE = "mirror.enable";
 
+    /** The setting with the pause between two comparisons. */
+    public static final String INTERVAL_MS = "mirror.interval.ms";
+
+    /** The setting by which a mirror that follows does without its database's log. */
+    public static final String USES_LOG = "mirror.log";
+
     /** The setting that the worker adds for the task of a comparison. */
     public static final String COMPARISON = "mirror.comparison";
 
     /** The key of the source partitions whose offsets outlast a comparison. A task stores one by a record without a topic. */
     public static final String PARTITION = "__mirror";
+
+    /** The source partition of the changes from a log. See {@link MirrorSignal}. */
+    public static final Map<String, String> LOG = Map.of(PARTITION, "#log");
+
+    /** With a topic, names the source partition without whose offset a task that follows a log reads that table again. */
+    public static final String TABLE_PREFIX = "#table:";
 
     /** The header of a row whose key the worker has made up, since its table has none. */
     public static final String KEYLESS = "__mirror.keyless";
@@ -53,11 +66,27 @@ public final class Mirror {
         return compares;
     }
 
+    public static Map<String, String> tablePartition(String topic) {
+        return Map.of(PARTITION, TABLE_PREFIX + topic);
+    }
+
+    /** Returns the failure of a task that follows a log on another worker than Millrace's. */
+    public static ConnectException needsComparisons(String reason) {
+        return new ConnectException("Only a worker of Millrace can go on, by comparing the rows: " + reason
+                + "; run the source there, or remove the cause, empty the topics and targets, and reset the offsets");
+    }
+
     public static boolean isEnabled(Map<String, ?> settings) {
         return String.valueOf(settings.get(ENABLE)).strip().equalsIgnoreCase("true");
     }
 
     public static boolean isKeyless(ConnectRecord<?> record) {
         return record.headers().lastWithName(KEYLESS) != null;
+    }
+
+    /** Returns the warning of topics whose tables have gone. */
+    public static String missingTables(Collection<String> topics) {
+        return "The source has no table for " + String.join(", ", topics)
+                + ", so its rows stay in the targets as they are; restore the table, or drop those targets.";
     }
 }

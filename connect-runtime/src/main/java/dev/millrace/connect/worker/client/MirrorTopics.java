@@ -4,6 +4,7 @@ import dev.millrace.connect.mirror.TopicReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,19 +19,20 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a mirror's topics from the brokers. Task's thread only. */
-public final class MirrorTopics implements TopicReader {
+public final class MirrorTopics implements TopicReader, AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int EMPTY_POLLS_MAX = 300;
 
     private final Admin admin;
-    private final Consumer<byte[], byte[]> consumer;
+    private final Supplier<Consumer<byte[], byte[]>> newConsumer;
+    private @Nullable Consumer<byte[], byte[]> consumer;
     private @Nullable TopicPartition partition;
     private int emptyPolls;
 
-    public MirrorTopics(Admin admin, Consumer<byte[], byte[]> consumer) {
+    public MirrorTopics(Admin admin, Supplier<Consumer<byte[], byte[]>> newConsumer) {
         this.admin = admin;
-        this.consumer = consumer;
+        this.newConsumer = newConsumer;
     }
 
     @Override
@@ -53,13 +55,13 @@ public final class MirrorTopics implements TopicReader {
     public void seek(TopicPartition next, long offset) {
         partition = next;
         emptyPolls = 0;
-        consumer.assign(List.of(next));
-        consumer.seek(next, offset);
+        consumer().assign(List.of(next));
+        consumer().seek(next, offset);
     }
 
     @Override
     public List<ConsumerRecord<byte[], byte[]>> poll() {
-        ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+        ConsumerRecords<byte[], byte[]> records = consumer().poll(POLL);
         emptyPolls = records.nextOffsets().isEmpty() ? emptyPolls + 1 : 0;
         if (emptyPolls > EMPTY_POLLS_MAX) {
             throw new TimeoutException("No records arrive from " + partition + ": check the brokers");
@@ -69,6 +71,20 @@ public final class MirrorTopics implements TopicReader {
 
     @Override
     public long position() {
-        return consumer.position(Objects.requireNonNull(partition));
+        return consumer().position(Objects.requireNonNull(partition));
+    }
+
+    private Consumer<byte[], byte[]> consumer() {
+        if (consumer == null) {
+            consumer = newConsumer.get();
+        }
+        return consumer;
+    }
+
+    @Override
+    public void close() {
+        if (consumer != null) {
+            consumer.close();
+        }
     }
 }

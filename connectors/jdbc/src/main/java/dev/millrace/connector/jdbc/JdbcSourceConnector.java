@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.jdbc.source.ChangeLogs;
 import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
@@ -7,6 +8,7 @@ import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
 import dev.millrace.connector.support.Translation;
+import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -82,6 +84,15 @@ public class JdbcSourceConnector extends SourceConnector {
     /** Tells Millrace's worker that a key names a row, so that it replays no outdated dead letter. */
     public Function<SourceRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         return SourceRecord::key;
+    }
+
+    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. */
+    public void releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+        var config = new SourceConfig(translation.apply(settings));
+        Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());
+        if (config.wantsLog() || !position.isEmpty()) {
+            ChangeLogs.release(config, position);
+        }
     }
 
     /** Tells Millrace's worker the topics and schemas of the records before it starts a task. */

@@ -66,9 +66,11 @@ class ArchitectureTest {
 
     /** Users may remove the driver. */
     @ArchTest
-    static final ArchRule only_copy_needs_the_driver_of_postgresql = noClasses()
+    static final ArchRule only_copy_and_the_log_need_the_driver_of_postgresql = noClasses()
             .that()
             .doNotHaveSimpleName("CopyStream")
+            .and()
+            .resideOutsideOfPackage("..source.log.postgres")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.postgresql..");

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.plan.shortform;
 
-import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Source;
@@ -9,6 +8,7 @@ import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.SinkType;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +40,11 @@ final class Mirrors {
         draft.set(Mirror.ENABLE, "true", endpoint.at("mirror"));
         if (source.every() != null) {
             draft.set(
-                    MirrorSettings.INTERVAL_MS,
+                    Mirror.INTERVAL_MS,
                     Long.toString(pauseMs(source.every(), endpoint.at("every"))),
                     endpoint.at("every"));
         } else if (!source.follows()) {
-            draft.set(MirrorSettings.INTERVAL_MS, Long.toString(MirrorSettings.ONCE));
+            draft.set(Mirror.INTERVAL_MS, Long.toString(MirrorSchedule.ONCE));
         }
         mirrors.add(writer);
     }

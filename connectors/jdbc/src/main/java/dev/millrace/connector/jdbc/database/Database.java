@@ -7,6 +7,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -83,6 +85,11 @@ public final class Database implements AutoCloseable {
         }
     }
 
+    /** Opens a connection with further properties of the driver. The caller owns it. */
+    public static Connection open(ConnectionConfig config, Map<String, String> properties) throws SQLException {
+        return new KeptConnection(config, 0).open(false, properties);
+    }
+
     private void connect() {
         attempt(ConnectionConfig.URL + ": can't connect: ", () -> run(handle -> {}));
     }
@@ -148,7 +155,14 @@ public final class Database implements AutoCloseable {
 
     /** Runs work in a transaction whose waits are limited, within a {@link #call}. */
     public <T> T inTransaction(Handle handle, HandleCallback<T, SQLException> work) throws SQLException {
+        return inTransaction(handle, List.of(), work);
+    }
+
+    /** @param beginning statements that must precede the transaction's first query */
+    public <T> T inTransaction(Handle handle, List<String> beginning, HandleCallback<T, SQLException> work)
+            throws SQLException {
         return handle.inTransaction(open -> {
+            beginning.forEach(open::execute);
             if (limits != null) {
                 // Jdbi's own statement takes a millisecond until it is compiled, and each transaction has this one.
                 try (PreparedStatement statement = open.getConnection().prepareStatement(limits)) {

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -68,20 +69,21 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
 
     private Connection open() throws SQLException {
         try {
-            return open(true);
+            return open(true, Map.of());
         } catch (SQLException e) {
             if (!config.dialect().needsAdmin(e)) {
                 throw e;
             }
-            return open(false);
+            return open(false, Map.of());
         }
     }
 
-    private Connection open(boolean admin) throws SQLException {
+    Connection open(boolean admin, Map<String, String> further) throws SQLException {
         Dialect.Access access = config.dialect().access(config.url(), config.zone(), admin);
         Properties properties = new Properties();
         properties.putAll(access.properties());
         properties.putAll(config.driverProperties());
+        properties.putAll(further);
         if (config.user() != null) {
             properties.put("user", config.user());
         }

@@ -28,10 +28,24 @@ final class BatchQueue {
      * @throws CancellationException when the queue is closed
      */
     synchronized void put(List<SourceRecord> batch) {
-        waitAsReader(() -> batches.size() < BATCHES_MAX);
+        waitAsReader(() -> batches.size() < BATCHES_MAX, Long.MAX_VALUE);
         caughtUp = false;
         batches.add(batch);
         notifyAll();
+    }
+
+    /** Like {@link #put}, but returns false if no room has come within the time. */
+    synchronized boolean offer(List<SourceRecord> batch, long waitMs) {
+        waitAsReader(() -> batches.size() < BATCHES_MAX, waitMs);
+        if (batches.size() >= BATCHES_MAX) {
+            return false;
+        }
+        put(batch);
+        return true;
+    }
+
+    synchronized boolean isEmpty() {
+        return batches.isEmpty();
     }
 
     /**
@@ -40,12 +54,12 @@ final class BatchQueue {
      * @throws CancellationException when the queue is closed
      */
     synchronized void awaitWorker() {
-        waitAsReader(() -> batches.isEmpty() && !workerHasBatch);
+        waitAsReader(() -> batches.isEmpty() && !workerHasBatch, Long.MAX_VALUE);
     }
 
-    private void waitAsReader(BooleanSupplier condition) {
+    private void waitAsReader(BooleanSupplier condition, long waitMs) {
         try {
-            waitUntil(condition, Long.MAX_VALUE);
+            waitUntil(condition, waitMs);
         } catch (InterruptedException e) {
             close(); // Only a stop interrupts the reader.
         }

@@ -104,11 +104,14 @@ final class Inheritance {
                 .toList();
     }
 
+    boolean hasRowsOfChildren(QualifiedName table) {
+        return !hasOwnRowsOnly(table) && !isPartitioned(table) && children.containsKey(table.name());
+    }
+
     /** Describes a table. Its primary key does not span its children, so it is no key if their rows repeat it. */
     Relation relationOf(QualifiedName table) {
         boolean isOwn = hasOwnRowsOnly(table);
         Relation relation = relations.ofTable(table.name(), isOwn, config.surveysValues());
-        boolean hasOtherRows = !isOwn && !isPartitioned(table) && children.containsKey(table.name());
-        return hasOtherRows && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
+        return hasRowsOfChildren(table) && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
     }
 }

@@ -5,12 +5,13 @@ import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.support.Contact;
-import dev.millrace.rows.connect.Mirror;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -38,6 +39,9 @@ public final class JdbcSourceTask extends SourceTask {
     private static final long STOP_MS = 2_000;
 
     private final BatchQueue queue = new BatchQueue();
+    private final MirrorStatus status = new MirrorStatus();
+    private final Set<String> metricNames = new HashSet<>();
+    private volatile @Nullable LogMirror mirror;
     private volatile @Nullable Thread reader;
     private volatile @Nullable Session session;
     private volatile Supplier<String> topics = () -> "";
@@ -51,38 +55,50 @@ public final class JdbcSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
-        if (Mirror.compares(settings) && (config.mode != SourceConfig.Mode.AUTO || config.isIncremental())) {
+        if (config.isMirror
+                && !config.workerCompares
+                && !"required".equalsIgnoreCase(settings.get("exactly.once.support"))) {
+            throw new ConnectException("a mirror needs transactions: set exactly.once.support=required");
+        }
+        if (config.isMirror && (config.mode != SourceConfig.Mode.AUTO || config.isIncremental())) {
             throw new ConnectException(
                     "a mirror reads all rows once for each comparison: set mode=auto and poll.interval.ms=-1, without a cursor");
         }
         registerMetrics(config.mode == SourceConfig.Mode.AUTO);
         Contact contact = Contact.shownIn(() -> context.pluginMetrics());
-        reader = startThread(settings.getOrDefault("name", "jdbc") + "-read", () -> read(config, contact));
+        reader = startThread(config.name() + "-read", () -> read(config, contact));
     }
 
     private void registerMetrics(boolean needsAllTopics) {
+        addMetric("caught-up", "1 when all tables are read to their end, else 0.", () -> queue.isCaughtUp() ? 1 : 0);
+        addMetric("topics", "The topics of the tables, with commas.", () -> topics.get());
+        addMetric(
+                "records-remaining",
+                "An estimate of the unread rows, or -1.",
+                () -> queue.isCaughtUp() ? 0 : remainingRows.getAsLong());
+        if (needsAllTopics) {
+            addMetric("topics-to-create", "The topics that the worker creates together.", () -> topics.get());
+        }
+    }
+
+    private void registerLogMetrics(InstantSource clock) {
+        addMetric("mirror-phases", "TOPIC=PHASE for each table, with commas.", () -> status.phases);
+        addMetric(
+                "mirror-delay-ms",
+                "The age of the oldest unread change.",
+                () -> Math.max(0, clock.millis() - status.readUntilMs));
+        addMetric(
+                "mirror-retained-bytes",
+                "The log that the database keeps for the mirror, or -1.",
+                () -> status.retainedBytes);
+    }
+
+    private <T> void addMetric(String name, String description, Supplier<T> value) {
         try {
             PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null) {
-                metrics.addMetric(
-                        metrics.metricName(
-                                "caught-up", "1 when all tables are read to their end, else 0.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (config, nowMs) -> queue.isCaughtUp() ? 1 : 0);
-                metrics.addMetric(
-                        metrics.metricName("topics", "The topics of the tables, with commas.", new LinkedHashMap<>()),
-                        (Gauge<String>) (config, nowMs) -> topics.get());
-                metrics.addMetric(
-                        metrics.metricName(
-                                "records-remaining", "An estimate of the unread rows, or -1.", new LinkedHashMap<>()),
-                        (Gauge<Long>) (config, nowMs) -> queue.isCaughtUp() ? 0 : remainingRows.getAsLong());
-                if (needsAllTopics) {
-                    metrics.addMetric(
-                            metrics.metricName(
-                                    "topics-to-create",
-                                    "The topics that the worker creates together.",
-                                    new LinkedHashMap<>()),
-                            (Gauge<String>) (config, nowMs) -> topics.get());
-                }
+            if (metrics != null && !queue.isClosed() && metricNames.add(name)) {
+                metrics.addMetric(metrics.metricName(name, description, new LinkedHashMap<>()), (Gauge<T>)
+                        (config, nowMs) -> value.get());
             }
         } catch (NoSuchMethodError | NoClassDefFoundError e) {
             LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
@@ -104,6 +120,13 @@ public final class JdbcSourceTask extends SourceTask {
                 Database database = Database.connect(config.connection, 0, contact)) {
             Relations relations = config.relationsOf(database);
             session = relations.session();
+            if (config.isMirror) {
+                topics = () -> status.topics;
+                remainingRows = status.remaining::estimate;
+                var following = new LogMirror(config, queue, context.offsetStorageReader(), clock);
+                mirror = following;
+                following.follow(relations, heap, status, () -> registerLogMetrics(clock));
+            }
             Consumer<List<SourceRecord>> batches = batch -> {
                 queue.put(batch);
                 database.onRows();
@@ -126,7 +149,7 @@ public final class JdbcSourceTask extends SourceTask {
 
     @Override
     public @Nullable List<SourceRecord> poll() throws InterruptedException {
-        return queue.poll(POLL_MS);
+        return queue.poll(status.workerIsBusy ? 1 : POLL_MS);
     }
 
     @Override
@@ -140,6 +163,10 @@ public final class JdbcSourceTask extends SourceTask {
         Session open = session;
         if (open != null) {
             startThread(thread.getName() + "-cancel", open::cancel);
+        }
+        LogMirror following = mirror;
+        if (following != null) {
+            startThread(thread.getName() + "-cancel", following::cancel);
         }
         try {
             thread.join(STOP_MS);

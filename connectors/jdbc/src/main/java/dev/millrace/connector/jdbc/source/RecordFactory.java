@@ -19,6 +19,7 @@ final class RecordFactory {
     private final TopicNames.Topic topic;
     private final List<String> key;
     private final RecordKeys keys;
+    private final RecordKeys deletedKeys;
     private final @Nullable Supplier<Schema> declared;
     private long count;
 
@@ -30,6 +31,7 @@ final class RecordFactory {
         this.topic = topic;
         this.key = key;
         this.keys = new RecordKeys(key);
+        this.deletedKeys = new RecordKeys(key);
         this.declared = declared;
     }
 
@@ -54,6 +56,16 @@ final class RecordFactory {
         if (count++ < FIRST_RECORDS && declared != null && !declared.get().equals(row.schema())) {
             record.headers().add(new TableDescription(declared.get(), key).header());
         }
+        return record;
+    }
+
+    /** @param deleted has the key's columns */
+    SourceRecord ofTombstone(Map<String, String> partition, Map<String, ?> offset, Struct deleted) {
+        SchemaAndValue rowKey = deletedKeys.of(deleted);
+        SourceRecord record =
+                new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), null, null);
+        keys.addName(record.headers());
+        addTableName(record);
         return record;
     }
 

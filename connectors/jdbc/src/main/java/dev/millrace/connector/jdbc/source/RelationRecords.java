@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -10,6 +11,11 @@ import org.apache.kafka.connect.source.SourceRecord;
 record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader reader, RecordFactory factory) {
 
     static RelationRecords of(ScanPlanner planner, TopicNames.Topic topic, TableDefinitions definitions) {
+        return of(planner, topic, definitions.of(planner.table(), topic.name()));
+    }
+
+    /** @param described adds the table's definitions to a schema */
+    static RelationRecords of(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described) {
         SourceConfig config = planner.config();
         Relation relation = planner.relation();
         // A schema registry would refuse the field of a later column that is NOT NULL.
@@ -23,7 +29,7 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
                 config.types,
                 relaxes,
                 readsAsStored,
-                definitions.of(planner.table(), topic.name()));
+                described);
         // For other targets, the first row is a better guess than a type that SQLite does not enforce.
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && (enforcesTypes || readsAsStored);
         return new RelationRecords(

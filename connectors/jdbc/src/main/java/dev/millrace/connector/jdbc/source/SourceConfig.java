@@ -13,12 +13,14 @@ import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSchedule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.types.Password;
@@ -34,6 +36,9 @@ public final class SourceConfig extends AbstractConfig {
 
     private static final Pattern ROW_LIMIT =
             Pattern.compile("(?i)LIMIT\\s+\\d+|FETCH\\s+(FIRST|NEXT)\\s+\\d+\\s+ROWS\\s+ONLY");
+
+    private static final Pattern SHAPING = Pattern.compile(
+            "(transforms|predicates|numeric|pk|timestamp\\.granularity|db\\.timezone|table\\.de).*|(key|value)\\.converter(?!.*(registry|auth)).*");
 
     enum Mode {
         AUTO,
@@ -53,6 +58,9 @@ public final class SourceConfig extends AbstractConfig {
     final TypeMapping types;
     final boolean isMirror;
 
+    /** False on Kafka Connect. */
+    final boolean workerCompares;
+
     /**
      * Checks the settings.
      *
@@ -61,6 +69,7 @@ public final class SourceConfig extends AbstractConfig {
     public SourceConfig(Map<String, String> settings) {
         super(SourceSettings.DEFINITION, settings, false);
         isMirror = Mirror.isEnabled(settings);
+        workerCompares = settings.containsKey(Mirror.COMPARISON);
         connection = new ConnectionConfig(this);
         mode = Mode.valueOf(constant(SourceSettings.MODE));
         tables = new TableFilter(this, mode == Mode.AUTO);
@@ -152,7 +161,7 @@ public final class SourceConfig extends AbstractConfig {
     }
 
     public List<Map<String, String>> taskConfigs(int maxTasks) {
-        int count = query == null ? tables.taskCount(maxTasks) : 1;
+        int count = query == null && !isMirror ? tables.taskCount(maxTasks) : 1;
         List<Map<String, String>> configs = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Map<String, String> config = new HashMap<>(originalsStrings());
@@ -179,6 +188,28 @@ public final class SourceConfig extends AbstractConfig {
         Map<String, String> settings = originalsStrings();
         return tables.taskOf(table, Integer.parseInt(settings.getOrDefault(TASK_COUNT, "1")))
                 == Integer.parseInt(settings.getOrDefault(TASK_INDEX, "0"));
+    }
+
+    String name() {
+        return originalsStrings().getOrDefault("name", "jdbc");
+    }
+
+    /** Returns whether the source is a mirror that reads its database's log where it can. */
+    public boolean wantsLog() {
+        Map<String, String> settings = originalsStrings();
+        return isMirror
+                && query == null
+                && MirrorSchedule.of(settings).follows()
+                && getString(SourceSettings.TOPIC_FORMAT).contains(TopicNames.TABLE)
+                && Boolean.parseBoolean(
+                        settings.getOrDefault(Mirror.USES_LOG, "true").strip());
+    }
+
+    /** Returns the settings that shape a table's records. */
+    String shapingSettings() {
+        Map<String, String> settings = new TreeMap<>(originalsStrings());
+        settings.keySet().removeIf(SHAPING.asMatchPredicate().negate());
+        return settings.toString();
     }
 
     /** Returns the cursor's column; empty without one. */

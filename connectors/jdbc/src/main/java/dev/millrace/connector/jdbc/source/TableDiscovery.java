@@ -146,7 +146,7 @@ final class TableDiscovery {
                 .toList();
     }
 
-    private static String listed(List<?> tables) {
+    static String listed(List<?> tables) {
         return tables.size() > LISTED_TABLES_MAX
                 ? tables.subList(0, LISTED_TABLES_MAX) + " and more"
                 : tables.toString();
@@ -182,23 +182,32 @@ final class TableDiscovery {
     private void watch(Inheritance inheritance) {
         List<QualifiedName> own =
                 inheritance.tables().stream().filter(config::owns).toList();
-        Set<TableName> restricted = relations.restricted();
+        warningsOf(inheritance, own, relations).forEach(this::warn);
         for (QualifiedName table : own) {
-            if (restricted.contains(table.name())) {
-                warn("Table " + table
-                        + " has row-level security, so only the rows that its policies show to this user are"
-                        + " read; for all rows, connect as a user with BYPASSRLS");
-            }
+
             if (sources.containsKey(table) && inheritance.hasOwnRowsOnly(table) != withOwnRowsOnly.contains(table)) {
                 outdated.add(sources.get(table));
             }
         }
         withOwnRowsOnly = own.stream().filter(inheritance::hasOwnRowsOnly).collect(Collectors.toSet());
+    }
+
+    static List<String> warningsOf(Inheritance inheritance, List<QualifiedName> tables, Relations relations) {
+        List<String> warnings = new ArrayList<>();
+        Set<TableName> restricted = relations.restricted();
+        for (QualifiedName table : tables) {
+            if (restricted.contains(table.name())) {
+                warnings.add("Table " + table
+                        + " has row-level security, so only the rows that its policies show to this user are"
+                        + " read; for all rows, connect as a user with BYPASSRLS");
+            }
+        }
         if (!inheritance.unreadChildren().isEmpty()) {
-            warn("The rows of " + listed(inheritance.unreadChildren())
+            warnings.add("The rows of " + listed(inheritance.unreadChildren())
                     + " are not read: their parent is read without its"
                     + " children, since one of those is read too; select all children, or none");
         }
+        return warnings;
     }
 
     /** The lack of a table that the user has named is an outage. Others may come and go. */

@@ -39,6 +39,7 @@ public final class Session {
     private final int timeoutSeconds;
     private volatile @Nullable Statement running;
     private @Nullable Connection prepared;
+    private List<String> beginning = List.of();
 
     public Session(Database database, SourceDialect dialect, int timeoutMs) {
         this.database = database;
@@ -52,6 +53,11 @@ public final class Session {
 
     public SourceDialect dialect() {
         return dialect;
+    }
+
+    /** Sets the statements with which each {@link #inSnapshot} begins, such as the import of a snapshot. */
+    public void beginWith(List<String> statements) {
+        beginning = statements;
     }
 
     /** Reads the database's clock. */
@@ -115,7 +121,10 @@ public final class Session {
             }
             dialect.isolate(connection, isolation);
             return dialect.needsTransaction(isolation)
-                    ? database.inTransaction(handle, transaction -> work.run(connection))
+                    ? database.inTransaction(
+                            handle,
+                            isolation == Connection.TRANSACTION_REPEATABLE_READ ? beginning : List.of(),
+                            transaction -> work.run(connection))
                     : work.run(connection);
         });
     }

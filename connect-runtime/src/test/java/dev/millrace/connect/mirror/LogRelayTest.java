@@ -1,0 +1,202 @@
+package dev.millrace.connect.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LogRelayTest {
+
+    private static final List<String> TOPICS = List.of("t");
+    private static final Map<String, String> DONE = Map.of(Mirror.PARTITION, "done");
+
+    private final Topic topic = new Topic();
+    private final MirrorOffsets offsets = new MirrorOffsets(Map.of());
+    private final TopicOutput out = new TopicOutput(topic, offsets);
+    private LogRelay relay = newRelay(true);
+
+    /** The filter takes out the rows that end in 0. */
+    private LogRelay newRelay(boolean filters) {
+        topic.hashes = true;
+        var conversion = new Conversion() {
+            @Override
+            public boolean hasTransformations() {
+                return filters;
+            }
+
+            @Override
+            public void addRow(SourceRecord row, Round round) {
+                if (change(row).value() != null) {
+                    round.add(row, change(row));
+                }
+            }
+
+            @Override
+            public ProducerRecord<byte[], byte[]> change(SourceRecord change) {
+                return new ProducerRecord<>(
+                        "t",
+                        change.key().toString().getBytes(UTF_8),
+                        change.value() instanceof String row && !(filters && row.endsWith("0"))
+                                ? row.getBytes(UTF_8)
+                                : null);
+            }
+        };
+        return new LogRelay(
+                new LogRelay.Ports(
+                        new Round.Workspace(topic, new Blocks()),
+                        new Round.Workspace(topic, new Blocks()),
+                        new Blocks()),
+                conversion,
+                offsets,
+                new MirrorRecords("mirror", false, null),
+                out);
+    }
+
+    private static SourceRecord change(int key, Object value) {
+        return new SourceRecord(Mirror.LOG, Map.of(), "t", null, key, null, value == null ? null : key + "=" + value);
+    }
+
+    private static SourceRecord row(int key, Object value) {
+        return new SourceRecord(Map.of(), Map.of(), "t", null, key, null, key + "=" + value);
+    }
+
+    /** Takes records and signals, and returns the output until the relay asks for more. */
+    private String take(Object... batch) {
+        out.sent.clear();
+        Iterator<List<SourceRecord>> polls = List.of(
+                        Stream.of(batch)
+                                .map(each -> each instanceof MirrorSignal signal
+                                        ? signal.toRecord(TOPICS)
+                                        : (SourceRecord) each)
+                                .toList(),
+                        List.<SourceRecord>of())
+                .iterator();
+        while (polls.hasNext()) {
+            relay.step(polls::next);
+        }
+        return String.join(" ", out.sent);
+    }
+
+    @Test
+    void a_truncation_is_in_one_group_with_the_rows_after_it() {
+        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("1=a");
+
+        assertThat(take(MirrorSignal.TRUNCATE, change(2, "b"), MirrorSignal.COMMIT))
+                .isEqualTo("[ -1 2=b ]");
+    }
+
+    @Test
+    void only_a_delivered_row_is_deleted_also_after_a_restart() {
+        take(MirrorSignal.READ, row(1, 1), row(2, 0), row(3, 0), MirrorSignal.COMPARE);
+        relay = newRelay(true);
+
+        assertThat(take(
+                        change(1, 0),
+                        change(1, null),
+                        change(2, 10),
+                        change(3, 1),
+                        change(3, null),
+                        MirrorSignal.COMMIT))
+                .isEqualTo("[ -1 3=1 -3 ]");
+    }
+
+    @Test
+    void a_table_that_looks_as_before_its_logged_changes_is_compared() {
+        take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE);
+        take(change(1, "b"), MirrorSignal.COMMIT);
+
+        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("[ 1=a ]");
+    }
+
+    @Test
+    void progress_counts_only_for_rows_that_are_sent() {
+        take(
+                MirrorSignal.READ,
+                row(1, "a"),
+                MirrorSignal.PROGRESS.toRecord(TOPICS, DONE, Map.of("id", 1)),
+                MirrorSignal.CANCEL);
+
+        assertThat(take(
+                        row(2, "late"),
+                        MirrorSignal.READ,
+                        row(2, "b"),
+                        MirrorSignal.PROGRESS.toRecord(TOPICS, DONE, Map.of("id", 2)),
+                        MirrorSignal.CANCEL))
+                .isEmpty();
+        assertThat(offsets.offset(DONE)).containsEntry("id", 1);
+        assertThat(take(MirrorSignal.READ_ON, row(2, "b"), MirrorSignal.COMPARE))
+                .isEqualTo("2=b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void a_table_that_is_read_amid_changes_and_compactions_ends_equal(int seed) {
+        var random = new Random(seed);
+        boolean filters = seed % 2 == 0;
+        relay = newRelay(filters);
+        Map<Integer, Integer> table = new HashMap<>();
+        Supplier<SourceRecord> changes = () -> {
+            int key = random.nextInt(40);
+            return change(key, table.compute(key, (same, old) -> random.nextInt(3) == 0 ? null : random.nextInt(5)));
+        };
+        for (int day = 0; day < 50; day++) {
+            Stream.generate(changes).limit(random.nextInt(40)).forEach(untold -> {});
+            take(MirrorSignal.READ_AMID_CHANGES);
+            for (int key = 0; key < 40; key++) {
+                Integer read = table.get(key);
+                if (random.nextInt(5) == 0) {
+                    take(changes.get(), MirrorSignal.COMMIT);
+                }
+                if (read != null) {
+                    take(row(key, read));
+                }
+            }
+            take(MirrorSignal.COMPARE_ASIDE.toRecord(TOPICS, DONE, Map.of("day", day)));
+            while (!Map.of("day", day).equals(offsets.offset(DONE))) {
+                take(changes.get(), MirrorSignal.COMMIT);
+                topic.log.retainAll(topic.lastOfEachKey());
+            }
+
+            assertThat(topic.lastOfEachKey())
+                    .filteredOn(record -> record.value() != null)
+                    .map(record -> new String(record.value(), UTF_8))
+                    .as("day %d", day)
+                    .containsExactlyInAnyOrderElementsOf(table.entrySet().stream()
+                            .filter(row -> !filters || row.getValue() != 0)
+                            .map(Object::toString)
+                            .toList());
+        }
+    }
+
+    @Test
+    void the_file_of_hashes_is_a_set() {
+        var file = new HashFile(new Blocks());
+        Set<Long> expected = new HashSet<>();
+        var random = new Random(1);
+        long[] hashes = random.longs(80_000).map(hash -> hash | 1).toArray();
+        for (int i = 0; i < 200_000; i++) {
+            long hash = hashes[random.nextInt(hashes.length)];
+            if (random.nextInt(3) == 0) {
+                assertThat(file.remove(hash)).isEqualTo(expected.remove(hash));
+            } else {
+                file.add(hash);
+                expected.add(hash);
+            }
+        }
+    }
+}

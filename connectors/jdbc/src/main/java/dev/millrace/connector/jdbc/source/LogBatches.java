@@ -1,0 +1,92 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+
+/** Gathers the changes and offsets of a mirror that follows a log. Log's thread only. */
+final class LogBatches {
+
+    /** A batch of this size ends with its next transaction, and one of twice the size at once. */
+    private static final int RECORDS_MAX = 1_000;
+
+    private static final int BYTES_MAX = 512 << 10;
+
+    private final OffsetStorageReader stored;
+    private final Map<Map<String, String>, Map<String, ?>> offsets = new HashMap<>();
+    private final Map<Map<String, String>, SourceRecord> unsentOffsets = new LinkedHashMap<>();
+    private final Set<String> truncated = new LinkedHashSet<>();
+    private List<SourceRecord> changes = new ArrayList<>();
+    private Map<String, ?> position;
+    private long bytes;
+
+    LogBatches(OffsetStorageReader stored) {
+        this.stored = stored;
+        this.position = committed(Mirror.LOG);
+    }
+
+    /** Returns a partition's last offset; empty without one. */
+    Map<String, ?> offset(Map<String, String> partition) {
+        return offsets.computeIfAbsent(partition, this::committed);
+    }
+
+    Map<String, ?> committed(Map<String, String> partition) {
+        return Objects.requireNonNullElse(stored.offset(partition), Map.of());
+    }
+
+    void store(Map<String, String> partition, Map<String, ?> offset) {
+        if (!offset.equals(offset(partition))) {
+            offsets.put(partition, offset);
+            unsentOffsets.put(partition, MirrorSignal.STORE.toRecord(List.of(), partition, offset));
+        }
+    }
+
+    void add(MirroredTable table, LogEvent.Change change) {
+        table.addRecords(change, position, changes);
+        bytes += change.bytes();
+    }
+
+    /** The worker finds only committed rows, so the signal comes first in its batch, in place of the changes that it undoes. */
+    void truncate(String topic) {
+        changes.removeIf(change -> change.topic().equals(topic));
+        truncated.add(topic);
+    }
+
+    boolean isEmpty() {
+        return changes.isEmpty() && truncated.isEmpty() && unsentOffsets.isEmpty();
+    }
+
+    boolean isFull(boolean isBetweenTransactions) {
+        int factor = isBetweenTransactions ? 1 : 2;
+        return changes.size() >= factor * RECORDS_MAX || bytes >= (long) factor * BYTES_MAX;
+    }
+
+    /** Ends the batch at a position of the log. */
+    List<SourceRecord> take(Map<String, ?> end, boolean isWhole) {
+        List<SourceRecord> batch = changes;
+        if (!truncated.isEmpty()) {
+            batch.add(0, MirrorSignal.TRUNCATE.toRecord(List.copyOf(truncated)));
+        }
+        store(Mirror.LOG, end);
+        batch.addAll(unsentOffsets.values());
+        if (isWhole) {
+            batch.add(MirrorSignal.COMMIT.toRecord(List.of()));
+        }
+        position = end;
+        changes = new ArrayList<>();
+        bytes = 0;
+        truncated.clear();
+        unsentOffsets.clear();
+        return batch;
+    }
+}

@@ -1,0 +1,347 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.MirroredTable.State;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.connector.jdbc.source.log.NoLogException;
+import dev.millrace.connector.jdbc.source.query.HeapShare;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the events of a log into batches of whole transactions, and does the timed work between them. Log's thread only. */
+final class LogFollower implements Readings.Host, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
+
+    /** Has a digest of the settings that shape the records. With others, all tables are compared once. */
+    private static final Map<String, String> SETTINGS = Map.of(Mirror.PARTITION, "#settings");
+
+    private static final long CHECK_MS = 2_000;
+    private static final int CHECK_PAUSE_PER_WORK = 20;
+    private static final long CHECK_PAUSE_MS_MAX = 15_000;
+    private static final long READING_STEP_MS = 20;
+    private static final long IDLE_WAIT_MS = 200;
+
+    /** A position without changes is stored so often, and the server can then free its log. */
+    private static final long IDLE_STORE_MS = 5_000;
+
+    /** Changes wait so long for a busy worker, or for a pause in the log. */
+    private static final long GATHER_MS = 20;
+
+    /** Changes wait so long for the later transactions of which they have values. */
+    private static final long INEXACT_MS = 1_000;
+
+    /** The way to the worker. */
+    record Outlet(
+            BatchQueue queue,
+            OffsetStorageReader offsets,
+            UnaryOperator<List<SourceRecord>> translation,
+            MirrorStatus status) {}
+
+    private final SourceConfig config;
+    private final Relations relations;
+    private final ChangeLog log;
+    private final Outlet outlet;
+    private final MirrorStatus status;
+    private final InstantSource clock;
+    private final LogBatches batches;
+    private final MirroredTables tables;
+    private final TableLoader loader;
+    private final Readings readings;
+    private final Set<Object> setbacks = new HashSet<>();
+
+    private boolean isWhole = true;
+
+    /** Whether the worker has a part of a group. */
+    private boolean owesCommit;
+
+    private boolean hasCaughtUp;
+    private long wholeAtMs;
+    private long sentAtMs;
+    private long checkAtMs;
+    private long confirmAtMs;
+    private long readingStepAtMs;
+    private long serverAheadMs;
+
+    /** The end of the log at an earlier time. */
+    private BooleanSupplier mark = () -> false;
+
+    LogFollower(
+            SourceConfig config,
+            Relations relations,
+            ChangeLog log,
+            HeapShare heap,
+            Outlet outlet,
+            InstantSource clock) {
+        this.config = config;
+        this.relations = relations;
+        this.log = log;
+        this.outlet = outlet;
+        this.status = outlet.status();
+        this.clock = clock;
+        this.batches = new LogBatches(outlet.offsets());
+        this.tables = new MirroredTables(config, relations, log, batches);
+        this.loader = new TableLoader(
+                config,
+                relations.session().database().contact(),
+                heap,
+                rows -> {
+                    status.remaining.onSent(rows.get(0).topic(), rows.size() - 1);
+                    outlet.queue().put(outlet.translation().apply(rows));
+                },
+                clock);
+        this.readings = new Readings(config, tables, log, loader, batches, this);
+    }
+
+    /** Finds the tables and the position. Sends nothing if the log can't be used. */
+    void start() throws SQLException, NoLogException {
+        Map<String, ?> stored = batches.offset(Mirror.LOG);
+        log.open(stored);
+        tables.refresh();
+        Map<String, String> settings = Map.of("digest", MirroredTable.digest(config.shapingSettings()));
+        String loss = stored.isEmpty() ? null : log.resume();
+        if (loss != null) {
+            requireComparisons("changes may be missing, because " + loss);
+            LOG.warn("All tables are read again, because {}. No change is lost.", loss);
+        }
+        if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
+            readings.loadIn(log.begin());
+            tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, State.UNLOADED));
+            batches.store(SETTINGS, settings);
+        }
+        follow();
+        send(List.of(MirrorSignal.FOLLOW.toRecord(List.of())));
+        flush();
+        for (MirroredTable table : tables.all()) {
+            if (table.state == State.UNLOADED) {
+                status.remaining.expect(
+                        table.topic(),
+                        relations.estimateRows(table.records.planner().relation()));
+            }
+        }
+        serverAheadMs = relations.session().now().toEpochMilli() - clock.millis();
+        checkAtMs = clock.millis() + CHECK_MS;
+        setMark();
+    }
+
+    private void follow() throws SQLException {
+        for (MirroredTable table : tables.all()) {
+            if (!table.isLogged()) {
+                requireComparisons("table " + table.name + " is not in the log (" + table.obstacle + ")");
+            } else if (table.isReplacement) {
+                requireComparisons("table " + table.name + " was replaced, or has another key");
+            }
+        }
+        tables.follow();
+        status.show(tables.all(), readings);
+    }
+
+    private void requireComparisons(String reason) {
+        if (!config.workerCompares) {
+            throw Mirror.needsComparisons(reason);
+        }
+    }
+
+    private void setMark() throws SQLException {
+        status.readUntilMs = clock.millis();
+        mark = log.mark();
+    }
+
+    /** Takes an event, or waits a short time for one. */
+    void step() throws SQLException, InterruptedException {
+        long nowMs = clock.millis();
+        if (isWhole && (nowMs >= readingStepAtMs || readings.holdsLog())) {
+            readingStepAtMs = nowMs + READING_STEP_MS;
+            readings.step(nowMs);
+            status.workerIsBusy = readings.isComparing();
+            noteProgress();
+        }
+        if (nowMs >= checkAtMs) {
+            check();
+        }
+        confirmIfDue(nowMs);
+        LogEvent event = null;
+        if (readings.holdsLog()) {
+            outlet.queue().awaitClose(READING_STEP_MS / 4);
+        } else {
+            event = log.next(!batches.isEmpty() ? 1 : readings.isActive() ? READING_STEP_MS : IDLE_WAIT_MS);
+        }
+        if (event != null) {
+            take(event, nowMs);
+        }
+        if (batches.isFull(isWhole) || (isWhole && isDue(nowMs - sentAtMs, event == null))) {
+            flush();
+        }
+    }
+
+    private boolean isDue(long ageMs, boolean logPauses) {
+        if (batches.isEmpty() || owesCommit) {
+            return owesCommit || ageMs >= IDLE_STORE_MS;
+        }
+        return ageMs >= GATHER_MS || (logPauses && outlet.queue().isEmpty());
+    }
+
+    private void take(LogEvent event, long nowMs) throws SQLException {
+        if (event instanceof LogEvent.Commit commit) {
+            isWhole = isWhole || commit.isExact() || nowMs - wholeAtMs > INEXACT_MS;
+            if (commit.timeMs() != 0) {
+                status.readUntilMs = commit.timeMs() - serverAheadMs;
+            }
+        } else if (event instanceof LogEvent.Change change) {
+            MirroredTable table = changed(change.table(), nowMs);
+            if (table != null) {
+                batches.add(table, change);
+            }
+        } else if (event instanceof LogEvent.Truncate truncate) {
+            for (TableName name : truncate.tables()) {
+                truncate(changed(name, nowMs));
+            }
+        } else if (event instanceof LogEvent.Untold untold) {
+            untold.tables().forEach(name -> onUntold(tables.get(name)));
+        } else {
+            refresh();
+        }
+    }
+
+    /** Returns the table of a change; null if the change is left out. */
+    private @Nullable MirroredTable changed(TableName name, long nowMs) {
+        MirroredTable table = tables.get(name);
+        if (table == null || table.state == State.MUTED) {
+            onUntold(table);
+            return null;
+        }
+        wholeAtMs = isWhole ? nowMs : wholeAtMs;
+        isWhole = false;
+        return table;
+    }
+
+    private void onUntold(@Nullable MirroredTable table) {
+        if (table != null) {
+            table.hasMissedChange = true;
+            if (table.state == State.EQUAL) {
+                tables.move(table, State.STALE);
+            }
+        }
+    }
+
+    private void truncate(@Nullable MirroredTable table) throws SQLException {
+        if (table != null) {
+            requireComparisons("table " + table.name + " was truncated");
+            if (readings.includes(table)) {
+                send(List.of(readings.cancel(0)));
+            }
+            batches.truncate(table.topic());
+        }
+    }
+
+    private void noteProgress() throws SQLException {
+        if (readings.holdsLog() || !mark.getAsBoolean()) {
+            return;
+        }
+        status.readUntilMs = Long.MAX_VALUE;
+        if (!hasCaughtUp && tables.all().stream().allMatch(table -> table.hasBeenRead || table.state == State.EQUAL)) {
+            hasCaughtUp = true;
+            signal(MirrorSignal.CAUGHT_UP.toRecord(List.of()));
+        }
+    }
+
+    private void check() throws SQLException {
+        long startMs = clock.millis();
+        refresh();
+        status.show(tables.all(), readings);
+        if (mark.getAsBoolean() && !readings.holdsLog()) {
+            setMark();
+        }
+        long nowMs = clock.millis();
+        checkAtMs = nowMs + Math.min(CHECK_PAUSE_MS_MAX, Math.max(CHECK_MS, CHECK_PAUSE_PER_WORK * (nowMs - startMs)));
+    }
+
+    @Override
+    public void refresh() throws SQLException {
+        if (tables.refresh()) {
+            if (readings.isOutdated()) {
+                send(List.of(readings.cancel(0)));
+            }
+            clearSetbacks();
+            follow();
+        }
+    }
+
+    @Override
+    public void onSetback(Object party, @Nullable RuntimeException failure) {
+        Database database = relations.session().database();
+        if (failure == null) {
+            database.contact().onSuccess(party);
+        } else {
+            setbacks.add(party);
+            database.contact()
+                    .onRetry(
+                            party,
+                            failure instanceof JdbiException e
+                                    ? "table " + party + " can't be read: " + database.explain(e)
+                                    : String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private void clearSetbacks() {
+        setbacks.forEach(relations.session().database().contact()::onSuccess);
+        setbacks.clear();
+    }
+
+    @Override
+    public void signal(SourceRecord signal) throws SQLException {
+        status.show(tables.all(), readings);
+        List<SourceRecord> batch = takeBatch();
+        batch.add(signal);
+        send(batch);
+    }
+
+    private void flush() throws SQLException {
+        send(takeBatch());
+    }
+
+    private List<SourceRecord> takeBatch() {
+        owesCommit = !isWhole;
+        return batches.take(log.position(), isWhole);
+    }
+
+    /** The server ends a silent connection. */
+    private void send(List<SourceRecord> batch) throws SQLException {
+        List<SourceRecord> translated = outlet.translation().apply(batch);
+        while (!outlet.queue().offer(translated, CHECK_MS)) {
+            confirmIfDue(clock.millis());
+        }
+        sentAtMs = clock.millis();
+    }
+
+    private void confirmIfDue(long nowMs) throws SQLException {
+        if (nowMs >= confirmAtMs) {
+            confirmAtMs = nowMs + CHECK_MS;
+            status.retainedBytes = log.confirm(batches.committed(Mirror.LOG));
+        }
+    }
+
+    @Override
+    public void close() {
+        clearSetbacks();
+        relations.session().database().contact().onSuccess(tables);
+        loader.close();
+    }
+}

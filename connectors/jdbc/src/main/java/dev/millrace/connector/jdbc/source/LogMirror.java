@@ -1,0 +1,116 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.log.NoLogException;
+import dev.millrace.connector.jdbc.source.query.HeapShare;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows a database's log for a task, or leaves the task to compare. Reading thread only. */
+final class LogMirror {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogMirror.class);
+    private static final long RETRY_MS = 1_000;
+
+    private final SourceConfig config;
+    private final BatchQueue queue;
+    private final OffsetStorageReader offsets;
+    private final InstantSource clock;
+    private volatile @Nullable ChangeLog running;
+
+    LogMirror(SourceConfig config, BatchQueue queue, OffsetStorageReader offsets, InstantSource clock) {
+        this.config = config;
+        this.queue = queue;
+        this.offsets = offsets;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns only if the tables are to be compared instead.
+     *
+     * @throws CancellationException when the task has stopped
+     */
+    void follow(Relations relations, HeapShare heap, MirrorStatus status, Runnable onStart)
+            throws InterruptedException {
+        Database database = relations.session().database();
+        var outlet = new LogFollower.Outlet(
+                queue, offsets, config.workerCompares ? UnaryOperator.identity() : Heartbeats::translate, status);
+        for (ChangeLog next; config.wantsLog() && (next = ChangeLogs.of(config, relations.session())) != null; ) {
+            running = next;
+            try (ChangeLog log = next;
+                    var follower = new LogFollower(config, relations, log, heap, outlet, clock)) {
+                follower.start();
+                onStart.run();
+                database.contact().onSuccess(this);
+                while (!queue.isClosed()) {
+                    follower.step();
+                }
+                throw new CancellationException();
+            } catch (NoLogException e) {
+                if (!config.workerCompares) {
+                    throw Mirror.needsComparisons(String.valueOf(e.getMessage()));
+                }
+                LOG.warn("The mirror compares all rows, which is slower than the database's log: {}", e.getMessage());
+                break;
+            } catch (SQLException e) {
+                awaitRetry(database, new ConnectionException(e));
+            } catch (JdbiException e) {
+                awaitRetry(database, e);
+            }
+        }
+        Mirror.compares(config.originalsStrings());
+        forgetPosition();
+    }
+
+    /** Millrace's worker starts a new task, after it has undone an unfinished group. Kafka's would fail. */
+    private void awaitRetry(Database database, JdbiException failure) throws InterruptedException {
+        ConnectException shown = database.failed("the database can't be read: ", failure);
+        if (!database.isTransient(failure)) {
+            throw shown;
+        }
+        if (config.workerCompares) {
+            throw new RetriableException(shown.getMessage(), shown.getCause());
+        }
+        database.contact().onRetry(this, String.valueOf(shown.getMessage()));
+        LOG.info("Reading again: error={}", shown.getMessage());
+        queue.awaitClose(RETRY_MS);
+        queue.awaitWorker();
+    }
+
+    /** A slot that nobody reads would fill the database's disk. */
+    private void forgetPosition() {
+        Map<String, Object> position = offsets.offset(Mirror.LOG);
+        if (position != null && !position.isEmpty()) {
+            try {
+                ChangeLogs.release(config, position);
+            } catch (ConnectException e) {
+                LOG.warn("{}", e.getMessage());
+            }
+            queue.put(List.of(MirrorSignal.STORE.toRecord(List.of(), Mirror.LOG, Map.of())));
+        }
+    }
+
+    /** Ends the waits for the database. Any thread. */
+    void cancel() {
+        ChangeLog log = running;
+        if (log != null) {
+            log.close();
+        }
+    }
+}

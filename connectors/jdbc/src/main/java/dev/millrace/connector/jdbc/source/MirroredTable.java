@@ -1,0 +1,166 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.source.query.Relation;
+import dev.millrace.connector.jdbc.source.row.ResultColumn;
+import dev.millrace.connector.jdbc.source.row.RowReader;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.Mirror;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Header;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/** One version of a table whose mirror follows a log, and the state of its topic. Log's thread only. */
+final class MirroredTable {
+
+    /** The names are stored in offsets. */
+    enum State {
+        /** It is read before the log. */
+        UNLOADED,
+        /**
+         * Its changes are left out until it has been read. The topic may have other keys for the same rows, and their tombstones would
+         * delete a changed row from a target.
+         */
+        MUTED,
+        /** Its changes are sent, and its other rows may be outdated. */
+        STALE,
+        EQUAL
+    }
+
+    private static final String STATE = "state";
+    private static final String IDENTITY = "identity";
+    private static final String DEFINITION = "definition";
+
+    final TableName name;
+    final TableVersion version;
+    final RelationRecords records;
+
+    /** Why the table is compared; null if the log has its changes. */
+    final @Nullable String obstacle;
+
+    private final UnaryOperator<Schema> described;
+    private final String identity;
+    private final Header replaces;
+
+    State state = State.MUTED;
+
+    /** The offset of a first load that has sent some rows; empty otherwise. */
+    Map<String, ?> progress = Map.of();
+
+    /** Whether the topic has missed a change since the last reading began. */
+    boolean hasMissedChange;
+
+    /** Whether the topic has the rows of another table, or other keys. */
+    boolean isReplacement;
+
+    boolean hasBeenRead;
+    long dueAtMs;
+
+    MirroredTable(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described, TableVersion version) {
+        Relation relation = planner.relation();
+        this.name = Objects.requireNonNull(relation.table());
+        this.version = version;
+        this.described = described;
+        this.records = RelationRecords.of(planner, topic, described);
+        this.obstacle = version.obstacle() != null ? version.obstacle() : obstacleOfKey(planner);
+        this.identity = digest(name.parts()
+                + version.identity()
+                + keyColumns().stream()
+                        .map(column -> List.of(
+                                column.name(),
+                                column.type().kind(),
+                                column.type().precision(),
+                                column.type().scale()))
+                        .toList());
+        this.replaces =
+                new ConnectHeaders().addString(Mirror.REPLACES, topic.name()).lastWithName(Mirror.REPLACES);
+    }
+
+    static String digest(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static @Nullable String obstacleOfKey(ScanPlanner planner) {
+        List<String> key = planner.relation().primaryKey();
+        if (key.isEmpty()) {
+            return TableVersion.NO_KEY;
+        }
+        return Set.copyOf(key).equals(Set.copyOf(planner.recordKey()))
+                ? null
+                : "the records have another key than the table";
+    }
+
+    private List<ResultColumn> keyColumns() {
+        Relation relation = records.planner().relation();
+        return relation.primaryKey().stream()
+                .map(column -> relation.column(column, SourceSettings.PK_FIELDS))
+                .toList();
+    }
+
+    String topic() {
+        return records.topic().name();
+    }
+
+    boolean isLogged() {
+        return obstacle == null;
+    }
+
+    /** Takes over from the {@link #offset} of an earlier version or task. */
+    void continueAt(Map<String, ?> offset) {
+        if (!isLogged() || !identity.equals(offset.get(IDENTITY))) {
+            isReplacement = !offset.isEmpty();
+            return;
+        }
+        State before = State.valueOf(String.valueOf(offset.get(STATE)));
+        if (digest(version.definition()).equals(offset.get(DEFINITION))) {
+            state = before;
+            progress = new HashMap<>(offset);
+            progress.keySet().removeAll(offset().keySet());
+        } else if (before == State.STALE || before == State.EQUAL) {
+            state = State.STALE;
+        }
+    }
+
+    Map<String, ?> offset() {
+        return Map.of(STATE, state.name(), IDENTITY, identity, DEFINITION, digest(version.definition()));
+    }
+
+    /** Returns readers for another thread. */
+    RelationRecords newRecords() {
+        return RelationRecords.of(records.planner(), records.topic(), described);
+    }
+
+    LoggedTable logged() {
+        ScanPlanner planner = records.planner();
+        RowReader keys = RelationRecords.of(planner, records.topic(), UnaryOperator.identity())
+                .reader();
+        keys.begin(keyColumns());
+        records.reader().begin(planner.relation().columns());
+        return new LoggedTable(name, planner.relation(), records.reader(), keys);
+    }
+
+    void addRecords(LogEvent.Change change, Map<String, ?> offset, List<SourceRecord> batch) {
+        if (change.deleted() != null) {
+            batch.add(records.factory().ofTombstone(Mirror.LOG, offset, change.deleted()));
+        }
+        if (change.row() != null) {
+            SourceRecord row = records.factory().ofRow(Mirror.LOG, offset, change.row());
+            if (change.replaces()) {
+                row.headers().add(replaces);
+            }
+            batch.add(row);
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.Mirror;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the tables of a mirror that follows a log in step with the catalog, and stores their states. Log's thread only. */
+final class MirroredTables {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirroredTables.class);
+
+    /** Lists the topics. The state of any other is void, since its changes were left out. */
+    private static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
+
+    private static final String TOPICS = "topics";
+
+    private final SourceConfig config;
+    private final Relations relations;
+    private final ChangeLog log;
+    private final LogBatches out;
+    private final TableDefinitions definitions;
+    private final Set<String> warnings = new HashSet<>();
+    private Map<TableName, MirroredTable> tables = Map.of();
+    private @Nullable Map<TableName, TableVersion> versions;
+    private boolean isFirst = true;
+
+    MirroredTables(SourceConfig config, Relations relations, ChangeLog log, LogBatches out) {
+        this.config = config;
+        this.relations = relations;
+        this.log = log;
+        this.out = out;
+        this.definitions = new TableDefinitions(config, relations.session().database());
+    }
+
+    /** Returns the tables, parents before their children. */
+    Collection<MirroredTable> all() {
+        return tables.values();
+    }
+
+    @Nullable
+    MirroredTable get(TableName name) {
+        return tables.get(name);
+    }
+
+    /** Describes the new and the altered tables. Returns whether the catalog has changed. */
+    boolean refresh() throws SQLException {
+        Map<TableName, TableVersion> before = versions;
+        versions = log.versions();
+        if (versions.equals(before)) {
+            return false;
+        }
+        Map<QualifiedName, String> found = config.listTables(relations);
+        if (isFirst && out.offset(PARTITION).isEmpty()) {
+            config.tables.requireMatches(found);
+        }
+        var inheritance = new Inheritance(config, relations, found, table -> false);
+        definitions.onSearch(found, inheritance.tables());
+        TableDiscovery.warningsOf(inheritance, inheritance.tables(), relations).forEach(this::warn);
+        log.select(inheritance.tables().stream().map(QualifiedName::name).collect(Collectors.toSet()));
+        tables = parentsFirst(describe(inheritance));
+        isFirst = false;
+        return true;
+    }
+
+    /** The versions are read first, so that the next look notices any later change. */
+    private Map<TableName, MirroredTable> describe(Inheritance inheritance) throws SQLException {
+        Map<TableName, TableVersion> present = log.versions();
+        Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(inheritance.tables(), config.tables);
+        Set<String> stored = storedTopics();
+        Map<TableName, MirroredTable> described = new LinkedHashMap<>();
+        relations.session().database().contact().onSuccess(this);
+        for (QualifiedName name : inheritance.tables()) {
+            TopicNames.Topic topic = Objects.requireNonNull(topics.get(name));
+            TableVersion version = present.getOrDefault(name.name(), new TableVersion("", "", "no plain table"));
+            if (inheritance.hasRowsOfChildren(name)) {
+                version = new TableVersion(
+                        version.identity(), version.definition(), "read with the tables that inherit from it");
+            }
+            MirroredTable table = tables.get(name.name());
+            try {
+                if (table == null
+                        || !table.version.equals(version)
+                        || !table.topic().equals(topic.name())) {
+                    var planner =
+                            new ScanPlanner(config, relations.session().dialect(), name, inheritance.relationOf(name));
+                    table = new MirroredTable(planner, topic, definitions.of(name, topic.name()), version);
+                    table.continueAt(
+                            stored.contains(topic.name()) ? out.offset(Mirror.tablePartition(topic.name())) : Map.of());
+                }
+                described.put(name.name(), table);
+            } catch (JdbiException e) {
+                onUnreadable(name, e, stored.isEmpty() && isFirst && present.equals(log.versions()));
+            }
+        }
+        return described;
+    }
+
+    /** A new table may still lack its grants, which must not stop the others. */
+    private void onUnreadable(QualifiedName name, JdbiException failure, boolean isFatal) {
+        Database database = relations.session().database();
+        if (database.isTransient(failure)) {
+            throw failure;
+        }
+        var refusal = new UnreadableException("table " + name, database, failure);
+        if (isFatal) {
+            throw refusal;
+        }
+        database.contact().onRetry(this, String.valueOf(refusal.getMessage()));
+        versions = null;
+    }
+
+    private static Map<TableName, MirroredTable> parentsFirst(Map<TableName, MirroredTable> unordered) {
+        Map<TableName, MirroredTable> ordered = new LinkedHashMap<>();
+        List.copyOf(unordered.keySet()).forEach(name -> append(name, unordered, ordered));
+        return ordered;
+    }
+
+    private static void append(TableName name, Map<TableName, MirroredTable> from, Map<TableName, MirroredTable> to) {
+        MirroredTable table = from.remove(name);
+        if (table != null) {
+            table.records.planner().relation().parents().forEach(parent -> append(parent, from, to));
+            to.put(name, table);
+        }
+    }
+
+    private Set<String> storedTopics() {
+        return out.offset(PARTITION).get(TOPICS) instanceof String topics && !topics.isEmpty()
+                ? new TreeSet<>(List.of(topics.split(",", -1)))
+                : new TreeSet<>();
+    }
+
+    /** Has the log follow the present tables, stores their states, and tells the user of those that it can't follow. */
+    void follow() throws SQLException {
+        Set<String> gone = storedTopics();
+        Map<String, List<TableName>> compared = new TreeMap<>();
+        for (MirroredTable table : all()) {
+            gone.remove(table.topic());
+            if (table.progress.isEmpty()) {
+                move(table, table.state);
+            }
+            if (table.obstacle != null) {
+                compared.computeIfAbsent(table.obstacle, reason -> new ArrayList<>())
+                        .add(table.name);
+            }
+        }
+        out.store(
+                PARTITION,
+                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(","))));
+        log.follow(all().stream()
+                .filter(MirroredTable::isLogged)
+                .map(MirroredTable::logged)
+                .toList());
+        if (!gone.isEmpty()) {
+            warn(Mirror.missingTables(gone));
+        }
+        compared.forEach((reason, names) -> warn("Changes of " + TableDiscovery.listed(names)
+                + " arrive later, by comparison instead of the log: " + reason));
+        definitions.report();
+    }
+
+    void move(MirroredTable table, MirroredTable.State state) {
+        table.state = state;
+        table.progress = Map.of();
+        out.store(Mirror.tablePartition(table.topic()), table.offset());
+    }
+
+    private void warn(String message) {
+        if (warnings.add(message)) {
+            LOG.warn("{}", message);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.source.MirroredTable.State;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the tables whose rows a log does not tell, one reading at a time, in steps between the log's transactions.
+ *
+ * <p>A reading needs no snapshot. It begins when the log has passed the table's description, and ends when the log has passed its last
+ * query. So a key either has a change in between, which is its present row, or its read row is. Log's thread only.
+ */
+final class Readings {
+
+    /** Tells of the end of the worker's comparison. */
+    private static final Map<String, String> COMPARED = Map.of(Mirror.PARTITION, "#compared");
+
+    private static final long RETRY_MS = 5_000;
+
+    /** The follower's part. */
+    interface Host {
+        /** Sends a signal behind all changes so far. */
+        void signal(SourceRecord signal) throws SQLException;
+
+        /** Looks at the catalog, which may {@link Readings#cancel} the reading. */
+        void refresh() throws SQLException;
+
+        /** Shows a failure after which only this reading is tried again; null after a success. */
+        void onSetback(Object party, @Nullable RuntimeException failure);
+    }
+
+    /** Returns the next phase, itself to wait, or null at the end. */
+    private interface Phase {
+        @Nullable
+        Phase step() throws SQLException;
+    }
+
+    private final MirroredTables tables;
+    private final ChangeLog log;
+    private final TableLoader loader;
+    private final LogBatches offsets;
+    private final MirrorSchedule schedule;
+    private final boolean workerCompares;
+    private final Host host;
+    private List<String> snapshot = List.of();
+    private List<MirroredTable> read = List.of();
+    private Future<?> rows = CompletableFuture.completedFuture(null);
+    private @Nullable Phase phase;
+    private boolean holdsLog;
+    private boolean isComparing;
+    private long startMs;
+    private long nowMs;
+
+    Readings(
+            SourceConfig config,
+            MirroredTables tables,
+            ChangeLog log,
+            TableLoader loader,
+            LogBatches offsets,
+            Host host) {
+        this.tables = tables;
+        this.log = log;
+        this.loader = loader;
+        this.offsets = offsets;
+        this.schedule = MirrorSchedule.of(config.originalsStrings());
+        this.workerCompares = config.workerCompares;
+        this.host = host;
+    }
+
+    /** Sets the statements by which the tables are loaded as they are at the log's position. */
+    void loadIn(List<String> statements) {
+        snapshot = statements;
+    }
+
+    /** Returns whether no event of the log may be taken now. */
+    boolean holdsLog() {
+        return holdsLog;
+    }
+
+    /** Returns whether the worker has a comparison to do between the changes. */
+    boolean isComparing() {
+        return isComparing;
+    }
+
+    boolean isActive() {
+        return phase != null;
+    }
+
+    boolean includes(MirroredTable table) {
+        return read.contains(table);
+    }
+
+    void step(long timeMs) throws SQLException {
+        nowMs = timeMs;
+        Phase before;
+        do {
+            before = phase;
+            phase = before == null ? choose() : before.step();
+        } while (!Objects.equals(phase, before));
+    }
+
+    /** Loads come first, then the table that has waited longest. All compared tables that are due share a reading. */
+    private @Nullable Phase choose() throws SQLException {
+        List<MirroredTable> unequal = tables.all().stream()
+                .filter(table -> table.state != State.EQUAL)
+                .toList();
+        Optional<MirroredTable> unloaded =
+                unequal.stream().filter(table -> table.state == State.UNLOADED).findFirst();
+        holdsLog = unloaded.isPresent();
+        MirroredTable next = unloaded.or(() -> unequal.stream().min(Comparator.comparingLong(table -> table.dueAtMs)))
+                .orElse(null);
+        if (!rows.isDone()) {
+            holdsLog |= !workerCompares;
+            return null;
+        }
+        if (next == null || next.dueAtMs > nowMs) {
+            return null;
+        }
+        startMs = nowMs;
+        read = next.isLogged()
+                ? List.of(next)
+                : unequal.stream()
+                        .filter(table -> !table.isLogged() && table.dueAtMs <= nowMs)
+                        .toList();
+        return followsLog() ? after(log.mark()::getAsBoolean, this::begin) : this::begin;
+    }
+
+    private boolean followsLog() {
+        return read.get(0).isLogged() && !holdsLog;
+    }
+
+    private static Phase after(ChangeLog.Condition condition, Phase next) {
+        return new Phase() {
+            @Override
+            public Phase step() throws SQLException {
+                return condition.holds() ? next : this;
+            }
+        };
+    }
+
+    private Phase begin() throws SQLException {
+        MirroredTable first = read.get(0);
+        first.hasMissedChange = false;
+        MirrorSignal signal = first.state == State.STALE
+                ? MirrorSignal.READ_AMID_CHANGES
+                : first.progress.isEmpty() ? MirrorSignal.READ : MirrorSignal.READ_ON;
+        host.signal(signal.toRecord(topics()));
+        Phase next = followsLog() ? after(log.visibility(first.name), this::load) : this::load;
+        holdsLog |= !workerCompares;
+        return next;
+    }
+
+    private Phase load() {
+        boolean isFirst = read.get(0).state == State.UNLOADED;
+        rows = loader.start(
+                read.stream()
+                        .map(table -> new TableLoader.Load(
+                                table.newRecords(), table.progress, isFirst ? table.offset() : Map.of()))
+                        .toList(),
+                isFirst ? snapshot : List.of());
+        return after(rows::isDone, this::check);
+    }
+
+    /** A table that was altered meanwhile may have looked empty. */
+    private @Nullable Phase check() throws SQLException {
+        host.refresh();
+        if (read.isEmpty()) {
+            return null;
+        }
+        RuntimeException failure = failure();
+        if (failure != null && holdsLog) {
+            throw failure;
+        }
+        read.forEach(table -> host.onSetback(table.name, failure));
+        if (failure != null) {
+            host.signal(cancel(RETRY_MS + nowMs - startMs));
+            return null;
+        }
+        return followsLog() ? after(log.mark()::getAsBoolean, this::compare) : this::compare;
+    }
+
+    private @Nullable RuntimeException failure() {
+        try {
+            rows.get();
+            return null;
+        } catch (ExecutionException e) {
+            return e.getCause() instanceof RuntimeException cause ? cause : new ConnectException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException();
+        }
+    }
+
+    private Phase compare() throws SQLException {
+        if (holdsLog) {
+            host.signal(MirrorSignal.COMPARE.toRecord(topics()));
+            return this::end;
+        }
+        long count = offsets.committed(COMPARED).get("count") instanceof Number last ? last.longValue() : 0;
+        Map<String, Long> done = Map.of("count", Math.max(count + 1, nowMs));
+        host.signal(MirrorSignal.COMPARE_ASIDE.toRecord(topics(), COMPARED, done));
+        isComparing = true;
+        return after(() -> offsets.committed(COMPARED).equals(done), this::end);
+    }
+
+    private @Nullable Phase end() {
+        for (MirroredTable table : read) {
+            table.hasBeenRead = true;
+            if (table.isLogged()) {
+                // Untold changes may come all the time, so a table rests as long as it was read.
+                table.dueAtMs = table.state == State.STALE ? nowMs + (nowMs - startMs) : nowMs;
+                tables.move(table, table.hasMissedChange ? State.STALE : State.EQUAL);
+            } else {
+                table.dueAtMs = schedule.nextStartMs(startMs, nowMs);
+            }
+        }
+        read = List.of();
+        isComparing = false;
+        return null;
+    }
+
+    /** Returns whether a table of the reading has a new version, or has gone. */
+    boolean isOutdated() {
+        return read.stream().anyMatch(table -> !table.equals(tables.get(table.name)));
+    }
+
+    /** Gives the reading up, and returns the signal for that. */
+    SourceRecord cancel(long pauseMs) {
+        loader.cancel();
+        read.forEach(table -> table.dueAtMs = nowMs + pauseMs);
+        read = List.of();
+        phase = null;
+        isComparing = false;
+        return MirrorSignal.CANCEL.toRecord(List.of());
+    }
+
+    private List<String> topics() {
+        return read.stream().map(MirroredTable::topic).toList();
+    }
+}

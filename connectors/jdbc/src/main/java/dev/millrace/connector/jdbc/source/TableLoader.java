@@ -1,0 +1,152 @@
+package dev.millrace.connector.jdbc.source;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.query.HeapShare;
+import dev.millrace.connector.jdbc.source.query.KeysetQueries;
+import dev.millrace.connector.jdbc.source.query.KeysetRows;
+import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.source.scan.BulkScan;
+import dev.millrace.connector.jdbc.source.scan.Cursor;
+import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all rows of tables on a thread and a connection of its own, so that the log goes on. One load at a time. */
+final class TableLoader implements AutoCloseable {
+
+    /**
+     * @param progress the offset at which to go on; empty for all rows
+     * @param state the rest of the table's offset, if the progress is to be stored; else empty
+     */
+    record Load(RelationRecords records, Map<String, ?> progress, Map<String, ?> state) {}
+
+    private final SourceConfig config;
+    private final Contact contact;
+    private final HeapShare heap;
+    private final Consumer<List<SourceRecord>> batches;
+    private final InstantSource clock;
+    private final ExecutorService thread;
+    private volatile @Nullable Relations relations;
+    private volatile boolean isCancelled;
+
+    TableLoader(
+            SourceConfig config,
+            Contact contact,
+            HeapShare heap,
+            Consumer<List<SourceRecord>> batches,
+            InstantSource clock) {
+        this.config = config;
+        this.contact = contact;
+        this.heap = heap;
+        this.batches = batches;
+        this.clock = clock;
+        String name = Thread.currentThread().getName() + "-tables";
+        this.thread = Executors.newSingleThreadExecutor(work -> {
+            Thread daemon = new Thread(work, name);
+            daemon.setDaemon(true);
+            return daemon;
+        });
+    }
+
+    /** @param snapshot the statements that begin each transaction */
+    Future<?> start(List<Load> loads, List<String> snapshot) {
+        isCancelled = false;
+        return thread.submit(() -> {
+            Relations open =
+                    relations == null ? config.relationsOf(Database.connect(config.connection, 0, contact)) : relations;
+            relations = open;
+            open.session().beginWith(snapshot);
+            for (Load load : loads) {
+                try {
+                    read(open, load);
+                } catch (JdbiException e) {
+                    Database database = open.session().database();
+                    throw database.isTransient(e)
+                            ? e
+                            : new UnreadableException(
+                                    load.records().planner().relation().toString(), database, e);
+                } catch (ConnectException e) {
+                    throw new ConnectException(load.records().planner().relation() + ": " + e.getMessage(), e);
+                }
+            }
+        });
+    }
+
+    private void read(Relations open, Load load) {
+        RelationRecords records = load.records();
+        Session session = open.session();
+        ScanPlan plan = records.planner().plan(Instant.EPOCH).get(0);
+        Map<String, String> partition = plan.partitions().get(0);
+        var queries = new KeysetQueries(
+                records.planner().relation(), null, List.copyOf(plan.key().values()), session.dialect());
+        OffsetFormat offsets = plan.offsetFormat(List.of());
+        int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
+        var cursor = new Cursor(
+                new KeysetRows(open, queries, records.reader(), heap, false, false),
+                offsets.read(load.progress()),
+                batchRows,
+                new RecordBatches(partition, offsets, records.factory(), null, batchRows, batch -> {
+                    send(batch, load);
+                    session.database().onRows();
+                }));
+        for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
+            scan.step();
+        }
+        boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
+        if (isEmpty
+                && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
+                && !records.schema().fields().isEmpty()) {
+            batches.accept(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema())));
+        }
+    }
+
+    private void send(List<SourceRecord> batch, Load load) {
+        if (isCancelled) {
+            throw new CancellationException();
+        }
+        if (!load.state().isEmpty()) {
+            SourceRecord last = batch.get(batch.size() - 1);
+            Map<String, Object> offset = new HashMap<>(load.state());
+            offset.putAll(last.sourceOffset());
+            batch.add(
+                    MirrorSignal.PROGRESS.toRecord(List.of(last.topic()), Mirror.tablePartition(last.topic()), offset));
+        }
+        batches.accept(batch);
+    }
+
+    /** Ends the load soon. */
+    void cancel() {
+        isCancelled = true;
+    }
+
+    @Override
+    public void close() {
+        cancel();
+        thread.execute(() -> {
+            if (relations != null) {
+                relations.session().database().close();
+            }
+        });
+        thread.shutdown();
+        Relations open = relations;
+        if (open != null) {
+            open.session().cancel();
+        }
+    }
+}

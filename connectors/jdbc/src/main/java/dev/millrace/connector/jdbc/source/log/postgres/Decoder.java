@@ -1,0 +1,238 @@
+package dev.millrace.connector.jdbc.source.log.postgres;
+
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseStatement;
+import org.postgresql.replication.PGReplicationStream;
+
+/**
+ * Turns the messages of a slot into events. Changes may share a position, so its own is the end of the last transaction, and the
+ * number of messages taken of the next.
+ */
+final class Decoder {
+
+    private static final int AHEAD_BYTES_MAX = 1 << 20;
+
+    private final Queries sql;
+    private final Publication publication;
+    private final BaseStatement driver;
+    private final Lookups lookups;
+    private final Map<Integer, Message.Layout> layouts = new HashMap<>();
+    private final Map<Integer, LoggedTable> followed = new HashMap<>();
+    private final Map<Integer, PublishedTable> tables = new HashMap<>();
+
+    /** Messages that were read early, so that their rows share a lookup. */
+    private final List<Message> ahead = new ArrayList<>();
+
+    private final IdentityHashMap<Message.Row, Lookups.Wanted> completed = new IdentityHashMap<>();
+    private long aheadBytes;
+    private long lsn;
+    private long taken;
+    private long seen;
+    private int xid;
+    private boolean isInTransaction;
+
+    /** Rows before this position have values of later transactions. */
+    private long exactFromLsn;
+
+    Decoder(Queries sql, Publication publication, long lsn, long taken) throws SQLException {
+        this.sql = sql;
+        this.publication = publication;
+        this.driver = sql.connection().createStatement().unwrap(BaseStatement.class);
+        this.lookups = new Lookups(sql);
+        this.lsn = lsn;
+        this.taken = taken;
+    }
+
+    long lsn() {
+        return lsn;
+    }
+
+    long taken() {
+        return taken;
+    }
+
+    /** The versions are read again, since a table that was altered after its description must not be decoded with it. */
+    void follow(Collection<LoggedTable> present) throws SQLException {
+        Map<TableName, TableVersion> described = publication.lastVersions();
+        Map<Integer, PublishedTable> before = new HashMap<>(tables);
+        followed.clear();
+        tables.clear();
+        completed.clear();
+        for (LoggedTable table : present) {
+            long oid = publication.oid(table.name());
+            followed.put((int) oid, table);
+            PublishedTable known = before.get((int) oid);
+            PublishedTable published = known != null && known.table.rows().equals(table.rows())
+                    ? known
+                    : PublishedTable.read(sql, driver, oid, table);
+            if (published != null) {
+                tables.put((int) oid, published);
+            }
+        }
+        Map<TableName, TableVersion> now = publication.versions();
+        tables.values().removeIf(each -> !Objects.equals(described.get(each.table.name()), now.get(each.table.name())));
+    }
+
+    /** Returns null for a message without an event. */
+    @Nullable
+    LogEvent decode(Message message, PGReplicationStream stream) throws SQLException, InterruptedException {
+        if (message instanceof Message.Begin begin) {
+            xid = begin.xid();
+            isInTransaction = true;
+            return null;
+        }
+        if (message instanceof Message.Commit commit) {
+            isInTransaction = false;
+            taken = 0;
+            seen = 0;
+            return moveTo(commit.endLsn(), commit.timeMs());
+        }
+        if (message instanceof Message.Layout layout) {
+            layouts.put(layout.table(), layout);
+            PublishedTable table = tables.get(layout.table());
+            boolean fits = table != null
+                    && table.columns.stream()
+                            .map(PublishedTable.Column::logged)
+                            .toList()
+                            .equals(layout.columns());
+            return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
+        }
+        if (++seen <= taken) {
+            return null;
+        }
+        taken = seen;
+        if (message instanceof Message.Row row) {
+            LoggedTable table = followed.get(row.table());
+            return table == null
+                    ? null
+                    : Objects.requireNonNullElseGet(
+                            change(row, stream), () -> new LogEvent.Untold(List.of(table.name())));
+        }
+        return new LogEvent.Truncate(((Message.Truncate) message)
+                .tables().stream()
+                        .map(followed::get)
+                        .filter(Objects::nonNull)
+                        .map(LoggedTable::name)
+                        .toList());
+    }
+
+    /** Returns the next message; null if none is at hand. */
+    @Nullable
+    Message poll(PGReplicationStream stream) throws SQLException {
+        if (ahead.isEmpty()) {
+            return read(stream);
+        }
+        Message first = ahead.remove(0);
+        aheadBytes -= first instanceof Message.Row row ? row.bytes() : 0;
+        return first;
+    }
+
+    private static @Nullable Message read(PGReplicationStream stream) throws SQLException {
+        for (ByteBuffer bytes; (bytes = stream.readPending()) != null; ) {
+            Message message = Message.parse(bytes);
+            if (message != null) {
+                return message;
+            }
+        }
+        return null;
+    }
+
+    /** Follows the server through the log of other tables, when no message is at hand. */
+    @Nullable
+    LogEvent idle(PGReplicationStream stream) {
+        long sent = stream.getLastReceiveLSN().asLong();
+        return isInTransaction || taken > 0 || sent <= lsn ? null : moveTo(sent, 0);
+    }
+
+    private LogEvent moveTo(long end, long timeMs) {
+        lsn = end;
+        return new LogEvent.Commit(timeMs, lsn >= exactFromLsn);
+    }
+
+    /** Returns null if the row does not fit its table's description. */
+    private @Nullable LogEvent change(Message.Row row, PGReplicationStream stream)
+            throws SQLException, InterruptedException {
+        PublishedTable table = tables.get(row.table());
+        if (table == null || !table.accept(Objects.requireNonNull(layouts.get(row.table())))) {
+            return null;
+        }
+        Message.Values after = row.after() == null ? null : table.arrange(row.after(), row.before());
+        byte[][] newKey = after == null ? null : table.keyOf(after);
+        byte[][] oldKey = row.before() == null ? newKey : table.keyOf(table.arrange(row.before(), null));
+        if (oldKey == null || (after != null && newKey == null)) {
+            return null;
+        }
+        long bytes = row.bytes();
+        if (after != null && !after.absent().isEmpty()) {
+            Lookups.Wanted wanted =
+                    completed.containsKey(row) ? completed.remove(row) : lookUp(table, row.table(), after, stream);
+            if (wanted == null) {
+                return null;
+            }
+            after = wanted.row.absent().isEmpty() ? wanted.row : null;
+            bytes += wanted.bytes;
+        }
+        boolean keepsKey = Arrays.deepEquals(oldKey, newKey);
+        return new LogEvent.Change(
+                table.table.name(),
+                keepsKey ? null : table.readKey(oldKey),
+                after == null ? null : table.readRow(after),
+                keepsKey && !row.isInsert(),
+                bytes);
+    }
+
+    /** Completes a row, and with it the next ones of its table. Returns null if the table was altered. */
+    private Lookups.@Nullable Wanted lookUp(
+            PublishedTable table, int oid, Message.Values values, PGReplicationStream stream)
+            throws SQLException, InterruptedException {
+        List<Lookups.Wanted> wanted = new ArrayList<>(List.of(new Lookups.Wanted(values, xid)));
+        int laterXid = xid;
+        for (int i = 0; wanted.size() < lookups.rows() && (i < ahead.size() || readAhead(stream)); i++) {
+            if (ahead.get(i) instanceof Message.Layout) {
+                break;
+            } else if (ahead.get(i) instanceof Message.Begin begin) {
+                laterXid = begin.xid();
+            } else if (ahead.get(i) instanceof Message.Row row && row.table() == oid && row.after() != null) {
+                var later = new Lookups.Wanted(table.arrange(row.after(), row.before()), laterXid);
+                if (!later.row.absent().isEmpty() && table.keyOf(later.row) != null) {
+                    wanted.add(later);
+                    completed.put(row, later);
+                }
+            }
+        }
+        try {
+            lookups.complete(table, wanted);
+        } catch (SQLException e) {
+            if (!PostgresLog.isOfAlteredTable(e)) {
+                throw e;
+            }
+            return null;
+        } finally {
+            completed.values().removeIf(each -> !each.isDone);
+        }
+        if (wanted.stream().anyMatch(each -> each.isDone && !each.isExact)) {
+            exactFromLsn = PostgresLog.end(sql);
+        }
+        return wanted.get(0);
+    }
+
+    private boolean readAhead(PGReplicationStream stream) throws SQLException {
+        Message message = aheadBytes < AHEAD_BYTES_MAX && ahead.size() < 3 * Lookups.ROWS_MAX ? read(stream) : null;
+        aheadBytes += message instanceof Message.Row row ? row.bytes() : 0;
+        return message != null && ahead.add(message);
+    }
+}

@@ -1,0 +1,187 @@
+package dev.millrace.connector.jdbc.source.log.postgres;
+
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The publication of a mirror, and the versions of the tables that it may have. */
+final class Publication {
+
+    /**
+     * Each change of a catalog's row gives it another xmin. A column's row changes with each ALTER of it, also one that only rewrites the
+     * values. A partition that comes, goes or is truncated alone sends no event, nor does a renamed label of an enum.
+     *
+     * <p>The server refuses the application's updates of a published table that has no replica identity, or a generated column in it.
+     */
+    private static final String TABLES = """
+            WITH RECURSIVE parts (root, part, link) AS (
+                SELECT oid, oid, '' FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't'
+                UNION ALL
+                SELECT p.root, c.oid, concat(c.oid, ' ', i.xmin, ' ', c.relfilenode)
+                FROM parts p JOIN pg_inherits i ON i.inhparent = p.part JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),
+            types (root, type) AS (
+                SELECT attrelid, atttypid FROM pg_attribute WHERE attrelid >= 16384 AND atttypid >= 16384
+                UNION
+                SELECT s.root, member FROM types s JOIN pg_type t ON t.oid = s.type,
+                    unnest(ARRAY[t.typelem, t.typbasetype] || ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid)) member
+                WHERE member >= 16384),
+            labels AS (
+                SELECT root, string_agg(concat(
+                    ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = t.oid ORDER BY oid),
+                    ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid ORDER BY attnum)), '' ORDER BY t.oid) AS labels
+                FROM types JOIN pg_type t ON t.oid = type GROUP BY root),
+            trees AS (
+                SELECT root, string_agg(link, ',' ORDER BY part) AS links, max(CASE
+                    WHEN c.relkind NOT IN ('r', 'p') THEN 'no plain table'
+                    WHEN k.indexrelid IS NULL THEN ?
+                    WHEN c.relpersistence <> 'p' THEN 'an unlogged table'
+                    WHEN NOT k.indimmediate THEN 'a deferrable primary key'
+                    WHEN c.relreplident NOT IN ('d', 'f') AND NOT k.indisreplident THEN 'the replica identity is not the primary key'
+                    WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+                        AND (c.relreplident = 'f' OR attnum = ANY (k.indkey))) THEN 'a generated column in the replica identity' END) AS obstacle,
+                    string_agg(CAST(k.indkey AS text), '') FILTER (WHERE part = root) AS key_columns
+                FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
+            SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
+                encode(sha256(convert_to(concat(r.oid, ' ', links, labels, key_columns, c.relhassubclass AND c.relkind = 'r',
+                    ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)), 'UTF8')), 'base64'),
+                CASE WHEN obstacle IS NOT NULL THEN obstacle
+                    WHEN c.relrowsecurity AND row_security_active(c.oid) THEN 'row-level security'
+                    WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
+                        ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
+                    WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END
+            FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
+            LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
+            LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
+
+    private static final String OPTIONS = " WITH (publish_via_partition_root = true)";
+
+    /** @param obstacle empty if the table may be published */
+    private record Table(
+            String oid, String sql, boolean isPublished, String definition, String obstacle, boolean isOwn) {}
+
+    private final Queries sql;
+    private final String name;
+    private Map<TableName, Table> tables = Map.of();
+    private Set<TableName> selected = Set.of();
+    private String snapshot = "";
+
+    Publication(Queries sql, String name) {
+        this.sql = sql;
+        this.name = name;
+    }
+
+    /** Returns a text that changes with its options; empty unless it exists and sends all changes. */
+    String version() throws SQLException {
+        return sql.value(
+                "SELECT concat(oid, '.', xmin) FROM pg_publication WHERE pubname = ? AND pubinsert AND pubupdate AND pubdelete AND pubtruncate AND pubviaroot",
+                name);
+    }
+
+    Map<TableName, TableVersion> versions() throws SQLException {
+        read();
+        return lastVersions();
+    }
+
+    Map<TableName, TableVersion> lastVersions() {
+        String missing = "not published; as their owner, run: ALTER PUBLICATION " + name + " ADD TABLE "
+                + list(wanted(table -> !table.isPublished()));
+        Map<TableName, TableVersion> versions = new HashMap<>();
+        tables.forEach((key, table) -> versions.put(
+                key,
+                new TableVersion(
+                        table.oid(),
+                        table.definition(),
+                        !table.obstacle().isEmpty() ? table.obstacle() : table.isPublished() ? null : missing)));
+        return versions;
+    }
+
+    /** Without a new transaction, the catalog is the same. */
+    private void read() throws SQLException {
+        String present = sql.value("SELECT CAST(pg_current_snapshot() AS text)");
+        if (!present.equals(snapshot)) {
+            tables = sql.rows(TABLES, TableVersion.NO_KEY, name).stream()
+                    .collect(Collectors.toMap(
+                            row -> TableName.in(row.get(0), row.get(1)),
+                            row -> new Table(
+                                    row.get(2),
+                                    row.get(3),
+                                    !row.get(4).isEmpty(),
+                                    row.get(5),
+                                    row.get(6),
+                                    !row.get(7).isEmpty())));
+            snapshot = present;
+        }
+    }
+
+    /** Returns a table's number in the last {@link #versions}; 0 if it has gone. */
+    long oid(TableName table) {
+        return tables.containsKey(table) ? Long.parseLong(tables.get(table).oid()) : 0;
+    }
+
+    /** Publishes these tables and no others, as far as the user may. Each statement locks one table, so none can deadlock. */
+    void select(Set<TableName> names) throws SQLException {
+        selected = names;
+        read();
+        if (version().isEmpty() && sql.holds("has_database_privilege(current_database(), 'CREATE')")) {
+            drop();
+            sql.run("CREATE PUBLICATION " + name + OPTIONS);
+            read();
+        }
+        if (!isOwn()) {
+            return;
+        }
+        Set<Table> wanted = Set.copyOf(wanted(table -> table.isOwn() || table.isPublished()));
+        for (Table table : tables.values()) {
+            if (table.isPublished() != wanted.contains(table)) {
+                alter((table.isPublished() ? " DROP" : " ADD") + " TABLE ONLY " + table.sql());
+            }
+        }
+    }
+
+    private void alter(String change) throws SQLException {
+        try {
+            sql.run("ALTER PUBLICATION " + name + change);
+        } catch (SQLException e) {
+            // The next look at the versions finds what has become of the table.
+            if (!PostgresLog.isOfAlteredTable(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private List<Table> wanted(Predicate<Table> filter) {
+        return selected.stream()
+                .map(tables::get)
+                .filter(table -> table != null && table.obstacle().isEmpty() && filter.test(table))
+                .toList();
+    }
+
+    private static String list(List<Table> tables) {
+        return tables.stream().map(table -> "ONLY " + table.sql()).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Returns the statement by which the owner of the selected tables makes it. */
+    String creation() {
+        List<Table> all = wanted(table -> true);
+        return "CREATE PUBLICATION " + name + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
+    }
+
+    private boolean isOwn() throws SQLException {
+        return sql.holds(
+                "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))", name);
+    }
+
+    /** Leaves one that another user has made. */
+    void drop() throws SQLException {
+        if (isOwn()) {
+            sql.run("DROP PUBLICATION IF EXISTS " + name);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.millrace.connector.jdbc.source.log.postgres;
+
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replication slot of a mirror. Its name follows from the connector's, so a mirror that starts again from nothing finds it. An
+ * advisory lock marks it as taken, also while it is not streamed, and a namesake in another installation takes the next number.
+ */
+record Slot(Queries sql, String name) {
+
+    private static final int CONNECTOR_CHARS_MAX = 38;
+    private static final int NAME_LOCKS = 0x6d696c6c;
+    private static final int OWNER_LOCKS = NAME_LOCKS + 1;
+    private static final Pattern NAME = Pattern.compile("millrace_[a-z0-9_]+");
+
+    /** The slots of all databases share their names. */
+    static String firstName(Queries sql, String connector) throws SQLException {
+        String plain = connector.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
+        int hash = (connector + "/" + sql.value("SELECT current_database()")).hashCode();
+        return "millrace_" + plain.substring(0, Math.min(plain.length(), CONNECTOR_CHARS_MAX)) + "_"
+                + Integer.toHexString(hash);
+    }
+
+    /** An operator can write any offset, and a name becomes a part of statements. */
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    /**
+     * Takes the name for a session, unless another mirror has it.
+     *
+     * @param owner tells an earlier session of the same mirror, whose end the server may notice late
+     */
+    boolean claim(Queries session, int owner) throws SQLException {
+        boolean wasOwn = !sql.rows("""
+                SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND granted
+                    AND classid = CAST(? AS oid) AND objid = CAST(? AS oid)""", OWNER_LOCKS, owner).isEmpty();
+        if (wasOwn) {
+            session.run("SELECT pg_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode());
+        } else if (!session.holds("pg_try_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode())) {
+            return false;
+        }
+        session.run("SELECT pg_advisory_lock(?, ?)", OWNER_LOCKS, owner);
+        return true;
+    }
+
+    /** Returns null if the slot can send all changes behind a position; else the reason. */
+    @Nullable
+    String loss(long lsn) throws SQLException {
+        List<String> found = sql.column("""
+                SELECT CASE WHEN wal_status = 'lost' OR restart_lsn IS NULL OR to_jsonb(s) ->> 'invalidation_reason' IS NOT NULL
+                        THEN 'was given up by the server (max_slot_wal_keep_size)'
+                    WHEN confirmed_flush_lsn - '0/0' > ? THEN 'was moved by another reader'
+                    WHEN pg_current_wal_lsn() - '0/0' < ? THEN 'is on a server that was restored' END
+                FROM pg_replication_slots s WHERE slot_name = ? AND database = current_database()""", lsn, lsn, name);
+        String reason = found.isEmpty() ? "is gone" : found.get(0);
+        return reason.isEmpty() ? null : "the replication slot " + name + " " + reason;
+    }
+
+    /** @throws SQLTransientException when the slot has gone, or its session */
+    long retainedBytes(int owner) throws SQLException {
+        String bytes = sql.value("""
+                SELECT GREATEST(0, pg_current_wal_lsn() - restart_lsn) FROM pg_replication_slots WHERE slot_name = ? AND restart_lsn IS NOT NULL
+                    AND EXISTS (SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND classid = CAST(? AS oid) AND objid = CAST(? AS oid))""", name, OWNER_LOCKS, owner);
+        if (bytes.isEmpty()) {
+            throw new SQLTransientException("the connection to the replication slot " + name + " has ended");
+        }
+        return Long.parseLong(bytes);
+    }
+
+    void drop() throws SQLException {
+        sql.run(
+                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()",
+                name);
+    }
+}
