@@ -42,7 +42,8 @@ public final class Vitals {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable String> newSetback = new AtomicReference<>();
     private final AtomicBoolean evidenceWanted = new AtomicBoolean();
-    private volatile @Nullable String setback;
+    private final MirrorGauges mirror = new MirrorGauges();
+private volatile @Nullable String setback;
     private volatile boolean passed;
     private volatile Evidence idleness = Evidence.NONE;
     private volatile Call call = Call.PLUGIN;
@@ -111,7 +112,9 @@ public final class Vitals {
         return longWork.getAsBoolean();
     }
 
-    /** Asks for an early commit, since only a commit shows that records have passed. */
+    public MirrorGauges mirror() { return mirror; }
+
+/** Asks for an early commit, since only a commit shows that records have passed. */
     public void requestEvidence() {
         evidenceWanted.set(!passed);
     }

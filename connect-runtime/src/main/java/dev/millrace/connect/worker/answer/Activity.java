@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.connect.health.MirrorFigures;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitsFor the connectors that have to catch up before the task starts
  * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
  * @param job null for a source or sink, and before the start of a job's instance
+ * @param mirror of a mirror's task, or of its connector while it has no task; else null
  */
 public record Activity(
         RunState state,
@@ -36,7 +38,7 @@ public record Activity(
         @Nullable Trouble trouble,
         @JsonProperty("waits_for") List<String> waitsFor,
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror) {
     public static final Activity NONE = new Activity(
             RunState.UNASSIGNED,
             -1,
@@ -49,10 +51,9 @@ public record Activity(
             List.of(),
             null,
             List.of(),
-            null,
-            null);
+            null, null, null);
 
-    private static final long RATE_AGE_MS_MAX = 10_000;
+private static final long RATE_AGE_MS_MAX = 10_000;
 
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
@@ -85,8 +86,7 @@ public record Activity(
                 warnedAt,
                 trouble,
                 waitsFor,
-                caughtUpRevision,
-                job);
+                caughtUpRevision, job, mirror);
     }
 
     /**

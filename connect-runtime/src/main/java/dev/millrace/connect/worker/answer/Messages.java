@@ -74,6 +74,6 @@ public record Messages(UnaryOperator<String> change) {
                 of(activity.trouble()),
                 activity.waitsFor(),
                 activity.caughtUpRevision(),
-                activity.job());
+                activity.job(), activity.mirror());
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param generation the generation of the worker's group
  * @param restarts the automatic restarts on this worker, for each connector that has a part here
  * @param troubles the worst of the parts here, for each connector that has one; for all that should run if the worker is cut off
+ * @param mirrors by connector
  */
 public record WorkerMetrics(
         boolean rebalancing,
@@ -20,7 +22,7 @@ public record WorkerMetrics(
         List<Connector> connectors,
         List<Task> tasks,
         Map<String, Restarts> restarts,
-        Map<String, Trouble> troubles) {
+        Map<String, Trouble> troubles, Map<String, MirrorFigures> mirrors) {
 
     /** @param version null until the plugin has named it */
     public record Connector(

@@ -1,5 +1,11 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.MirrorFigures;
+import dev.millrace.rows.connect.Mirror;
+import java.util.ArrayList;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.connect.health.MirrorState;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.task.TaskCounters;
@@ -28,6 +34,8 @@ final class ActivityTracker {
     private final UnaryOperator<String> hideSecrets;
     private final Deque<Activity.Failure> failures;
     private final HealthWatch health;
+private final ActivityStore published;
+private MirrorState mirror;
     private final Map<String, Long> warnedAt = new HashMap<>();
     private @Nullable PluginThread watched;
     private Activity.Flow flow;
@@ -36,8 +44,11 @@ final class ActivityTracker {
     private long handled;
     private @Nullable Long caughtUpRevision;
 
-    /** @param inherited the activity that the previous owner has published */
-    ActivityTracker(Activity inherited, UnaryOperator<String> hideSecrets) {
+    /** Continues the activity that the previous owner has published. */
+ActivityTracker(WorkId id, ActivityStore published, UnaryOperator<String> hideSecrets) {
+Activity inherited = published.of(id);
+this.published = published;
+this.mirror = new MirrorState(inherited.mirror() != null ? inherited.mirror() : published.of(WorkId.of(id.connector())).mirror());
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
@@ -59,7 +70,9 @@ final class ActivityTracker {
         }
         watched = run.thread();
         Trouble trouble = health.look(run.thread(), nowMs);
-        List<String> warnings = run.thread().warnings();
+        List<String> warnings = new ArrayList<>(run.thread().warnings());
+MirrorFigures figures = mirror(run.thread(), trouble, nowMs);
+if (figures != null) { figures.warning().ifPresent(warnings::add); }
         warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;
@@ -89,8 +102,15 @@ final class ActivityTracker {
                 trouble,
                 waitsFor,
                 caughtUpRevision,
-                job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()));
-    }
+                job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()), figures); }
+
+private @Nullable MirrorFigures mirror(PluginThread thread, @Nullable Trouble trouble, long nowMs) {
+if (!Mirror.isEnabled(thread.plan().config())) { mirror = new MirrorState(null); return null; }
+if (thread instanceof TaskThread task) {
+return mirror.ofTask(task.vitals().mirror(), task.counters()::declaredTopics, task.isResting() || trouble != null, nowMs);
+}
+return mirror.ofConnector(published.latest(new WorkId(thread.plan().name(), 0)).mirror());
+}
 
     private void sample(TaskCounters counters, @Nullable JobFigures job, long nowMs) {
         if (!counters.equals(sampled)) {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -29,6 +30,7 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
         List<WorkerMetrics.Connector> connectors = new ArrayList<>();
         List<WorkerMetrics.Task> tasks = new ArrayList<>();
         Map<String, WorkerMetrics.Restarts> restarts = new HashMap<>();
+Map<String, MirrorFigures> mirrors = new HashMap<>();
         for (Supervisor run : reconciler.runs().values()) {
             PluginThread thread = run.thread();
             ConnectorPlan plan = image.connector(thread.plan().name());
@@ -41,7 +43,8 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
                                     types.apply(plan.config()),
                                     reconciler.ledger(name).restarts()))
                     .type();
-            if (thread instanceof TaskThread task) {
+            mirrors.computeIfAbsent(plan.name(), name -> activities.latest(thread.work().id()).mirror());
+if (thread instanceof TaskThread task) {
                 tasks.add(task(task, type));
             } else {
                 String className = plan.config().getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");
@@ -50,7 +53,7 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
             }
         }
         return new WorkerMetrics(
-                group.isRebalancing(), group.generation(), connectors, tasks, restarts, troubles(image));
+                group.isRebalancing(), group.generation(), connectors, tasks, restarts, troubles(image), mirrors);
     }
 
     private Map<String, Trouble> troubles(PlanImage image) {

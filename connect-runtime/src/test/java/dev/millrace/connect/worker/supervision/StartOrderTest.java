@@ -58,7 +58,7 @@ class StartOrderTest {
                         null,
                         List.of(),
                         revision,
-                        null));
+                        null, null));
     }
 
     private boolean isBehind() {

@@ -20,7 +20,7 @@ class WorkerSeriesTest {
         var sink = new TextSink(text);
         Map<String, WorkerMetrics.Restarts> restarts =
                 Map.of(task.id().connector(), new WorkerMetrics.Restarts(task.type(), 9));
-        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(task), restarts, Map.of()), sink);
+        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(task), restarts, Map.of(), Map.of()), sink);
         sink.flush();
         return text.toString().lines().filter(line -> !line.startsWith("#")).toList();
     }
@@ -51,7 +51,7 @@ class WorkerSeriesTest {
         var sink = new TextSink(text);
         var troubles = Map.of("out", new Trouble(Trouble.State.STALLED, "no brokers", 7_000));
 
-        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(), Map.of(), troubles), sink);
+        WorkerSeries.report(new WorkerMetrics(false, 1, List.of(), List.of(), Map.of(), troubles, Map.of()), sink);
         sink.flush();
 
         assertThat(text.toString().lines())

@@ -1,0 +1,41 @@
+package dev.millrace.connect.health;
+
+import java.util.Collections;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Map;
+/**
+ * The state of a mirror.
+ *
+ * @param phases by topic: waiting, loading, following, reading again or compared
+ * @param delayMs of the topics behind the source; null if unknown
+ * @param retainedBytes the log that the database keeps for the mirror, when it was last asked; null if it keeps none
+ * @param halted whether the mirror is paused, stopped or failing, so that this log grows
+ */
+public record MirrorFigures(
+        Map<String, String> phases,
+        @JsonProperty("delay_ms") @Nullable Long delayMs,
+        @JsonProperty("retained_bytes") @Nullable Long retainedBytes,
+        boolean halted) {
+
+    static final String WAITING = "waiting";
+
+    /** PostgreSQL's default for its whole log. The shipped alert has the same limit. */
+    private static final long RETAINED_BYTES_MAX = 1L << 30;
+
+    public MirrorFigures {
+        phases = Collections.unmodifiableMap(new TreeMap<>(phases));
+    }
+
+    /** Returns the warning about the database's disk. Its text has no figure that changes, so that it counts once. */
+    public Optional<String> warning() {
+        if (retainedBytes == null || (!halted && retainedBytes <= RETAINED_BYTES_MAX)) {
+            return Optional.empty();
+        }
+        return Optional.of(halted
+            ? "The database keeps its log while this mirror does not read it, which can fill its disk: let the mirror continue, or delete it"
+            : "The database keeps over 1 GiB of log for this mirror: watch its disk until the mirror has caught up, and end long transactions");
+    }
+}
