@@ -57,7 +57,10 @@ final class Terminal implements AutoCloseable {
     Command start(String line) throws IOException {
         Path log = folder.resolve("command-" + commands.size() + ".log");
         var shell = new ProcessBuilder(
-                        "bash", "-c", "exec " + line + (line.matches("bin/millrace (run .*|server)") ? FREE_PORTS : ""))
+                        "bash",
+                        "-c",
+                        "exec " + line
+                                + (line.matches("bin/millrace (run (?!.*listeners=).*|server)") ? FREE_PORTS : ""))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

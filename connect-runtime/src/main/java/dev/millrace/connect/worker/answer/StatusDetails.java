@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.answer;
 
-import dev.millrace.connect.health.MirrorFigures;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.health.Trouble;
@@ -63,12 +62,7 @@ public record StatusDetails(
                 .sum();
     }
 
-    /** Returns the figures of a mirror; null for another connector. */
-public @Nullable MirrorFigures mirror() {
-return parts().flatMap(part -> Stream.ofNullable(part.activity().mirror())).findFirst().orElse(null);
-}
-
-/** Returns the connector itself, and then its tasks. */
+    /** Returns the connector itself, and then its tasks. */
     public Stream<Part> parts() {
         return Stream.concat(Stream.of(connector), tasks.stream());
     }

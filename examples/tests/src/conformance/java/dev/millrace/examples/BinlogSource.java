@@ -1,0 +1,75 @@
+package dev.millrace.examples;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.millrace.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jdbi.v3.core.Jdbi;
+
+/** A server of MariaDB or MySQL. */
+final class BinlogSource implements SourceServer {
+
+    private final Terminal terminal;
+    private final int port = FreePorts.next();
+    private final String command;
+    private Command server;
+
+    private BinlogSource(Terminal terminal, String program) throws IOException {
+        this.terminal = terminal;
+        this.command = program
+                + " --bind-address=127.0.0.1 --socket=socket --server-id=1 --log-bin=binlog --binlog-row-metadata=FULL"
+                + " --max-binlog-size=4M --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 --character-set-server=utf8mb4 --port="
+                + port;
+        start();
+        Jdbi.create(url("")).useHandle(handle -> handle.execute("CREATE DATABASE shop"));
+    }
+
+    static BinlogSource mariaDb(Terminal terminal) throws IOException {
+        return new BinlogSource(
+                terminal,
+                inNewFolder(terminal, Path.of("/usr/sbin/mariadbd")) + " --skip-grant-tables --binlog-format=ROW");
+    }
+
+    static BinlogSource mySql(Terminal terminal) throws IOException {
+        String program = inNewFolder(terminal, SourceServer.installed("mysql").resolve("mysqld"))
+                + " --innodb-flush-method=nosync";
+        terminal.run(program + " --initialize-insecure");
+        return new BinlogSource(terminal, program + " --mysqlx=OFF --gtid-mode=ON --enforce-gtid-consistency=ON");
+    }
+
+    private static String inNewFolder(Terminal terminal, Path program) throws IOException {
+        assumeTrue(Files.isExecutable(program), "no " + program + ": .ci/run installs it");
+        return program + " --no-defaults --user=" + System.getProperty("user.name") + " --datadir="
+                + Files.createDirectory(terminal.resolve("source"));
+    }
+
+    private void start() throws IOException {
+        server = terminal.start(command);
+        server.awaitOutput("ready for connections");
+    }
+
+    @Override
+    public String url() {
+        return url("shop");
+    }
+
+    private String url(String database) {
+        return "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root";
+    }
+
+    @Override
+    public void restart(boolean crash) throws IOException {
+        if (!crash) {
+            server.stop();
+        }
+        server.close();
+        start();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

@@ -1,0 +1,279 @@
+package dev.millrace.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.connector.jdbc.PostgresServer;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.StatementException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs a {@link Workload} and {@link Transfers} against a source, kills its mirror, and restarts the source. The properties
+ * {@code millrace.workload.seed} and {@code millrace.workload.seconds} choose another run. A failure keeps its folder, with the logs and the statements.
+ */
+@Tag("long")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
+class MirrorWorkloadIT {
+
+    private static final long SEED = Long.getLong("millrace.workload.seed", 1);
+    private static final int SECONDS = Integer.getInteger("millrace.workload.seconds", 6);
+    private static final int ROUND_SECONDS = Math.min(20, SECONDS);
+    private static final int ROUNDS = SECONDS / ROUND_SECONDS;
+
+    /** A later reading of a table would hide a wrong row. */
+    private static final int ROUNDS_PER_CHECK = 5;
+
+    private static final int ROUNDS_PER_RESTART = 3;
+    private static final int STEP_MS = 50;
+    private static final String PIPELINE = """
+        name: replica
+        sources:
+          shop: {url: "%s", mirror: true, follow: true, every: 2s}
+        sinks:
+          copy: {url: "%s"}
+        """;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    private final Random random = new Random(SEED);
+    private final Transfers transfers = new Transfers(SEED);
+    private final String target = PostgresServer.newDatabase();
+    private final List<String> tornSums = new CopyOnWriteArrayList<>();
+    private final AtomicLong sumsRead = new AtomicLong();
+    private Terminal terminal;
+    private PrintStream journal;
+    private SourceServer source;
+    private Workload workload;
+    private PipelineNodes nodes;
+
+    /** From this tick on, the mirror has had no reason to miss a part of the log. */
+    private int firstLoggedTick;
+
+    @BeforeEach
+    void open() throws IOException {
+        terminal = new Terminal(folder);
+        journal = new PrintStream(folder.resolve("statements.log").toFile(), StandardCharsets.UTF_8);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        try (var commands = terminal;
+                var server = source) {
+            journal.close();
+        }
+    }
+
+    @Test
+    void postgres_15_stays_mirrored() throws Throwable {
+        run(new PostgresSource(terminal, PostgresSource.RELEASE_15), 1, () -> {});
+    }
+
+    @Test
+    void postgres_18_stays_mirrored() throws Throwable {
+        run(new PostgresSource(terminal, PostgresSource.RELEASE_18), 1, () -> {});
+    }
+
+    @Test
+    void mariadb_stays_mirrored() throws Throwable {
+        run(BinlogSource.mariaDb(terminal), 1, () -> {});
+    }
+
+    @Test
+    void mysql_stays_mirrored() throws Throwable {
+        run(BinlogSource.mySql(terminal), 1, () -> {});
+    }
+
+    @Test
+    void three_nodes_keep_a_mirror() throws Throwable {
+        run(new PostgresSource(terminal, PostgresSource.RELEASE_15), 3, () -> {});
+    }
+
+    @Test
+    void standby_stays_mirrored_after_its_promotion() throws Throwable {
+        var servers = new PostgresSource(terminal, PostgresSource.RELEASE_15);
+        source = servers;
+        servers.addStandby();
+        run(servers, 1, () -> {
+            note("failover");
+            servers.failOver(former -> {
+                former.useHandle(lost -> lost.execute("INSERT INTO customers VALUES (0, 0)"));
+                waiting().until(() -> !Sql.rows(target, "SELECT 1 FROM customers WHERE id = 0")
+                        .isEmpty());
+            });
+            work(ROUND_SECONDS / 2);
+            firstLoggedTick = awaitEqual();
+        });
+    }
+
+    private void run(SourceServer server, int nodeCount, Executable halfway) throws Throwable {
+        source = server;
+        note("seed " + SEED + " in " + folder);
+        workload = new Workload(
+                source.url(), SEED, 2 * ROUND_SECONDS, sql -> journal.printf("%s %.200s%n", LocalTime.now(), sql));
+        Files.writeString(folder.resolve("replica.yaml"), PIPELINE.formatted(source.url(), target));
+        nodes = new PipelineNodes(terminal, "replica.yaml", nodeCount);
+        workDuring(this::loadThroughKill);
+        firstLoggedTick = awaitEqual();
+        try (var reader = new PacedClient(target, STEP_MS / 2, this::readSum)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                if (round == ROUNDS / 2) {
+                    halfway.execute();
+                }
+                runRound(round);
+            }
+            int lastTick = awaitEqual();
+            note(tornSums.size() + " of " + sumsRead + " sums were torn");
+            assertLogWasRead(lastTick);
+        }
+        assertThat(sumsRead).hasPositiveValue();
+        assertThat(tornSums).as("sums other than %d", Transfers.TOTAL).isEmpty();
+    }
+
+    private void loadThroughKill() throws IOException {
+        String sent = "millrace_connector_records_total{connector=\"replica-shop\",task=\"0\"} ";
+        waiting().pollInterval(Duration.ofMillis(STEP_MS)).until(() -> nodes.series(sent).stream()
+                .anyMatch(line -> Double.parseDouble(line.substring(sent.length())) > Workload.ARCHIVE_ROWS / 10.0));
+        note("kill in the first load, at " + nodes.series(sent));
+        nodes.kill(random);
+        waiting().until(() -> !Sql.rows(
+                        target, "SELECT 1 FROM archive HAVING count(*) > " + Workload.ARCHIVE_ROWS * 0.99)
+                .isEmpty());
+    }
+
+    private void runRound(int round) throws Throwable {
+        workDuring(() -> {
+            pass(ROUND_SECONDS / 3);
+            note("kill");
+            nodes.kill(random);
+            pass(ROUND_SECONDS / 2);
+        });
+        if (round % ROUNDS_PER_RESTART == 0) {
+            boolean crash = random.nextBoolean();
+            note(crash ? "crash of the source" : "restart of the source");
+            source.restart(crash);
+        }
+        work(ROUND_SECONDS - ROUND_SECONDS / 3 - ROUND_SECONDS / 2);
+        if ((round + 1) % ROUNDS_PER_CHECK == 0) {
+            awaitEqual();
+        }
+    }
+
+    private void work(int seconds) throws Throwable {
+        workDuring(() -> pass(seconds));
+    }
+
+    private void workDuring(Executable events) throws Throwable {
+        try (var statements = new PacedClient(source.url(), STEP_MS, workload::step);
+                var money = new PacedClient(source.url(), STEP_MS, transfers::step)) {
+            events.execute();
+        }
+    }
+
+    private void pass(int seconds) {
+        await().during(Duration.ofSeconds(seconds))
+                .failFast(nodes::requireAlive)
+                .untilAsserted(nodes::requireAlive);
+    }
+
+    /** The target lacks a new table or column at first. */
+    private ConditionFactory waiting() {
+        return await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(500))
+                .failFast(nodes::requireAlive)
+                .ignoreExceptionsInstanceOf(StatementException.class);
+    }
+
+    private void readSum(Handle copy) {
+        long sum = copy.select(Transfers.SUM).mapTo(Long.class).one();
+        sumsRead.incrementAndGet();
+        if (sum != Transfers.TOTAL) {
+            tornSums.add(sum + " at " + LocalTime.now());
+        }
+    }
+
+    /** Waits until the target has the rows of the resting source, in the source's columns. Returns the last tick. */
+    private int awaitEqual() {
+        for (String table : workload.tables()) {
+            List<Map<String, Object>> rows = Sql.rows(source.url(), "SELECT * FROM " + table);
+            String columns =
+                    rows.isEmpty() ? "id" : String.join(", ", rows.get(0).keySet());
+            waiting().untilAsserted(() -> {
+                Map<String, Integer> surplus = new HashMap<>();
+                rows.forEach(row -> surplus.merge(text(row), -1, Integer::sum));
+                Sql.rows(target, "SELECT " + columns + " FROM " + table)
+                        .forEach(row -> surplus.merge(text(row), 1, Integer::sum));
+                surplus.values().removeIf(count -> count == 0);
+                assertThat(surplus.keySet().stream().sorted().limit(10).map(row -> "%+d: %.100s"
+                                .formatted(surplus.get(row), row)))
+                        .as(
+                                "seed %d: %d rows that the target's %s (%s) lacks or has too often",
+                                SEED, surplus.size(), table, columns)
+                        .isEmpty();
+            });
+        }
+        note("equal");
+        return (int) Sql.rows(source.url(), "SELECT tick FROM ticks").get(0).get("tick");
+    }
+
+    /** A column of the target stays as wide as it has been. */
+    private static String text(Map<String, Object> row) {
+        return row.values().stream()
+                .map(value -> value instanceof BigDecimal number
+                        ? number.stripTrailingZeros().toPlainString()
+                        : String.valueOf(value))
+                .collect(Collectors.joining("|"));
+    }
+
+    /** Only the log has the values that a row has had between two comparisons, or while the mirror was dead. */
+    private void assertLogWasRead(int lastTick) throws IOException {
+        List<Integer> ticks = Pattern.compile("\"tick\":(\\d+)")
+                .matcher(nodes.records("shop.ticks"))
+                .results()
+                .map(tick -> Integer.valueOf(tick.group(1)))
+                .toList();
+        assertThat(IntStream.rangeClosed(firstLoggedTick, lastTick)
+                        .filter(tick -> !ticks.contains(tick))
+                        .limit(20))
+                .as("the ticks from %d to %d that their topic lacks", firstLoggedTick, lastTick)
+                .isEmpty();
+        for (String table : workload.tables()) {
+            String phase = "topic=\"shop.%s\",phase=\"%s\""
+                    .formatted(table, table.equals(Workload.KEYLESS) ? "compared" : "following");
+            waiting().untilAsserted(() -> assertThat(String.join("\n", nodes.series("millrace_mirror_table_phase")))
+                    .contains(phase));
+        }
+    }
+
+    private void note(String event) {
+        System.out.println(LocalTime.now() + " workload: " + event);
+        journal.println(LocalTime.now() + " -- " + event);
+    }
+}
