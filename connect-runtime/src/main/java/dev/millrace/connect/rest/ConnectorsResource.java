@@ -121,8 +121,13 @@ public final class ConnectorsResource {
     @DELETE
     @Path("/{connector}")
     @Needs(HttpRole.ADMINISTER)
-    public void delete(@PathParam("connector") String connector) {
-        worker.delete(connector);
+    public Response delete(@PathParam("connector") String connector) {
+        // Kafka Connect's answer has no body.
+        Response.ResponseBuilder answer = Response.noContent();
+        worker.delete(
+                connector,
+                warning -> answer.header("Millrace-Warning", warning.message().replaceAll("[^ -~]", " ")));
+        return answer.build();
     }
 
     @GET

@@ -238,7 +238,10 @@ public final class ConnectWorker implements AutoCloseable {
     public Put put(String name, Map<String, String> connectorConfig) {
         Map<String, String> stored = toStore(name, connectorConfig);
         boolean created = worker().storage().plan().image().connector(name) == null;
-        execute(new PlanCommand.PutConnector(name, stored));
+        try (var mirrors = new MirrorRelease(this, logged -> {})) {
+            mirrors.before(name, stored);
+            execute(new PlanCommand.PutConnector(name, stored));
+        }
         ConfigSecrets.of(this).warnIfReadable(stored);
         return new Put(created, connector(name));
     }
@@ -331,7 +334,15 @@ public final class ConnectWorker implements AutoCloseable {
     }
 
     public void delete(String name) {
-        execute(new PlanCommand.RemoveConnector(name));
+        delete(name, logged -> {});
+    }
+
+    /** Deletes a connector, and warns of what a mirror leaves in its database. */
+    public void delete(String name, Consumer<Problem> warnings) {
+        try (var mirrors = new MirrorRelease(this, warnings)) {
+            mirrors.before(name, null);
+            execute(new PlanCommand.RemoveConnector(name));
+        }
     }
 
     /** Returns the config as it is stored. {@link ConfigSecrets#shown(Map)} masks its secrets. */

@@ -72,6 +72,13 @@ final class OffsetRequests {
         }
     }
 
+    /** Returns the offsets of a stopped or deleted source. It ends the transaction that a killed task has left open. */
+    Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> lastOfSource(
+            String connector, Map<String, String> config) {
+        stores.fence(connector, config);
+        return sourceOffsets(connector, config);
+    }
+
     /** Returns a sink's or job's lag by its commits; null if it can't be read. The status must be answered all the same. */
     @Nullable
     Long committedLag(String connector, Map<String, String> config) {
@@ -208,9 +215,8 @@ final class OffsetRequests {
             committed(connector, config).keySet().forEach(partition -> all.put(partition, null));
             return changeSink(connector, config, all, "reset");
         }
-        stores.fence(connector, config);
         Map<@Nullable Map<String, ?>, @Nullable Map<String, ?>> all = new LinkedHashMap<>();
-        sourceOffsets(connector, config).keySet().forEach(partition -> all.put(partition, null));
+        lastOfSource(connector, config).keySet().forEach(partition -> all.put(partition, null));
         return changeSource(connector, config, all, "reset");
     }
 

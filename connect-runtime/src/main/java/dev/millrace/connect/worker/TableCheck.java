@@ -215,7 +215,7 @@ public final class TableCheck {
         });
     }
 
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 }

@@ -9,6 +9,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskThread;
+import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -74,7 +75,8 @@ record ZombieFencing(WorkerConfig config, WorkerStorage storage, Clients clients
     void fence(Clients.Owner owner) {
         String connector = owner.task().connector();
         ConnectorPlan plan = storage.plan().image().connector(connector);
-        int count = plan == null ? 0 : Objects.requireNonNullElse(plan.fencedTasks(), 0);
+        int ofDeleted = Mirror.isEnabled(owner.config()) ? 1 : 0; // Only a mirror's number of tasks is known.
+        int count = plan == null ? ofDeleted : Objects.requireNonNullElse(plan.fencedTasks(), 0);
         if (count == 0 || config.exactlyOnceSource() != WorkerConfig.ExactlyOnceSource.ENABLED) {
             return;
         }

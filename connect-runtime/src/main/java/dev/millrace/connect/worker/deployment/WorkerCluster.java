@@ -17,10 +17,12 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.ConnectorCheck;
+import dev.millrace.connect.worker.MirrorRelease;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.RecordClients;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,9 +148,16 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck) {
-        WriteResult result = store.isAtomic()
-                ? new AtomicWrite(store, clock, cause).run(changes, recheck)
-                : StepwiseWrite.run(new DirectWrites(worker, store, clock, cause), changes);
+        List<Problem> problems = new ArrayList<>();
+        WriteResult result;
+        try (var mirrors = new MirrorRelease(worker, problems::add)) {
+            changes.forEach(step -> mirrors.before(
+                    step.connector(), step.after() == null ? null : step.after().config()));
+            result = store.isAtomic()
+                    ? new AtomicWrite(store, clock, cause).run(changes, recheck)
+                    : StepwiseWrite.run(new DirectWrites(worker, store, clock, cause), changes);
+            problems.addAll(result.problems());
+        }
         for (Step step : changes) {
             if (step.writesConfig()
                     && step.after() != null
@@ -157,6 +166,6 @@ final class WorkerCluster implements ConnectCluster {
                         .warnIfReadable(store.forms().toStore(step.after().config()));
             }
         }
-        return result;
+        return new WriteResult(result.outcomes(), problems);
     }
 }

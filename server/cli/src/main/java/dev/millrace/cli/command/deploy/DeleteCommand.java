@@ -28,7 +28,7 @@ public final class DeleteCommand extends RestCommand {
 
     @Override
     public String description() {
-        return "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them.";
+        return "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them. A mirror's replication slot is dropped.";
     }
 
     @Override

@@ -28,7 +28,7 @@ const VERBS = {
   },
   delete: {
     label: 'Delete', icon: 'trash', done: 'is deleted', unless: [],
-    effect: 'The tasks end. Offsets and topics stay, and a rollback restores the settings.',
+    effect: 'The tasks end. Offsets and topics stay, and a rollback restores the settings. A mirror drops its replication slot.',
   },
 };
 

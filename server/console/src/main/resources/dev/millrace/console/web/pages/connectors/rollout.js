@@ -1,4 +1,4 @@
-import { ActionDialog, html, Loading, messageOf, Notice, usePoll } from '../../ui/index.js';
+import { ActionDialog, html, Loading, messageOf, Notice, toast, usePoll } from '../../ui/index.js';
 import { ChangeView } from './diff.js';
 
 /** @typedef {{connector: string, setting: string, severity: string, message: string}} Problem */
@@ -13,12 +13,14 @@ function describe({ connector, setting, message }) {
 }
 
 /**
- * Throws the errors of a rollout, which the server answers with status 200.
+ * Throws the errors of a rollout, which the server answers with status 200, and shows its warnings.
  * @param {Report} report
+ * @param {Problem[]} [shown] those that the user has seen
  */
-export function requireSuccess(report) {
+export function requireSuccess(report, shown = []) {
   const errors = report.problems.filter(isError);
   if (errors.length) throw new Error(errors.map(describe).join('; '));
+  report.problems.map(describe).filter(text => !shown.map(describe).includes(text)).forEach(text => toast(text, 'warn'));
 }
 
 /**
@@ -34,7 +36,7 @@ export function RolloutDialog({ send, options = [], onApplied, children, ...acti
   const changes = plan?.changes.filter(change => change.action !== 'NONE') ?? [];
   const problems = plan?.problems ?? [];
   async function run() {
-    requireSuccess(await send(false));
+    requireSuccess(await send(false), problems);
     onApplied?.();
   }
   return html`

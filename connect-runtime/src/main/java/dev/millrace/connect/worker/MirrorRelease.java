@@ -1,0 +1,153 @@
+package dev.millrace.connect.worker;
+
+import static dev.millrace.connect.worker.TableCheck.reason;
+
+import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.worker.definition.FormerSettings;
+import dev.millrace.rows.connect.Mirror;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.connector.Connector;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a mirror's connector remove what its database keeps for it, such as a replication slot, when the mirror leaves that database.
+ * Connect's API has no such method, so this one is found by reflection:
+ *
+ * <pre>
+ * public void releaseSource(Map&lt;String, String&gt; settings, Map&lt;Map&lt;String, ?&gt;, Map&lt;String, ?&gt;&gt; offsets)
+ * </pre>
+ *
+ * <p>An instance surrounds one write of configs. One thread.
+ */
+public final class MirrorRelease implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorRelease.class);
+    private static final String METHOD = "releaseSource";
+    private static final String URL = "connection.url";
+    private static final Pattern SERVERS = Pattern.compile("[^/]*//([^/]*)(.*)");
+
+    private final ConnectWorker worker;
+    private final Consumer<Problem> warnings;
+    private final List<ConnectorPlan> leaving = new ArrayList<>();
+    private final List<ConnectorPlan> stopped = new ArrayList<>();
+
+    /** @param warnings gets the failures, which are logged too, and don't fail the write */
+    public MirrorRelease(ConnectWorker worker, Consumer<Problem> warnings) {
+        this.worker = worker;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Announces a change. A mirror that leaves is stopped first: its next task would overwrite the offsets, and may reach the same slot
+     * under another address.
+     *
+     * @param next null for a deletion
+     */
+    public void before(String name, @Nullable Map<String, String> next) {
+        ConnectorPlan present = plan(name);
+        if (present != null && leaves(present.config(), next)) {
+            leaving.add(present);
+            if (next != null) {
+                stopped.add(present);
+                worker.setTargetState(name, TargetState.STOPPED);
+            }
+        }
+    }
+
+    /** Releases the mirrors whose change is written, and returns the stopped ones to their states. */
+    @Override
+    public void close() {
+        for (ConnectorPlan former : leaving) {
+            ConnectorPlan present = plan(former.name());
+            if (leaves(former.config(), present == null ? null : present.config())) {
+                release(former).map(worker.worker().secrets()::hide).ifPresent(line -> {
+                    LOG.warn("A mirror's source is not released: connector={} error={}", former.name(), line);
+                    warnings.accept(Problem.warning(former.name(), line));
+                });
+            }
+        }
+        stopped.forEach(former -> worker.setTargetState(former.name(), former.target()));
+    }
+
+    private @Nullable ConnectorPlan plan(String name) {
+        return worker.worker().storage().plan().image().connector(name);
+    }
+
+    private boolean leaves(Map<String, String> config, @Nullable Map<String, String> next) {
+        if (!Mirror.isEnabled(config)) {
+            return false;
+        }
+        if (next == null || !Mirror.isEnabled(next)) {
+            return true;
+        }
+        return !Objects.equals(config.get(URL), next.get(URL))
+                && Collections.disjoint(databases(url(config)), databases(url(next)));
+    }
+
+    private String url(Map<String, String> config) {
+        String raw = config.getOrDefault(URL, "");
+        try {
+            return worker.worker().secrets().resolve(Map.of(URL, raw)).getOrDefault(URL, raw);
+        } catch (KafkaException e) {
+            return raw; // A reference that has lost its value must not prevent its own replacement.
+        }
+    }
+
+    /** Returns a URL's database on each of its servers. A new password or a further standby makes no other database. */
+    private static List<String> databases(String url) {
+        String place = url.strip().split("[?;]", 2)[0];
+        Matcher parts = SERVERS.matcher(place);
+        return parts.matches()
+                ? Stream.of(parts.group(1).split(","))
+                        .map(server -> server + parts.group(2))
+                        .toList()
+                : List.of(place);
+    }
+
+    /** Returns the line of a failure. */
+    private Optional<String> release(ConnectorPlan former) {
+        RunningWorker running = worker.worker();
+
+        try {
+            Plugin plugin = running.plugin(former.config());
+            var calls = new PluginCalls(worker.settings());
+            Connector connector = calls.call(plugin, METHOD, Map.of(), () -> plugin.newInstance(Connector.class));
+            Method method = connector.getClass().getMethod(METHOD, Map.class, Map.class);
+            running.awaitTasksEnded(former.name());
+            Map<?, ?> offsets = running.offsetRequests().lastOfSource(former.name(), former.config());
+            Map<String, String> settings =
+                    FormerSettings.renamed(plugin, running.secrets().resolve(former.config()));
+            return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, settings, offsets));
+        } catch (NoSuchMethodException e) {
+            return Optional.empty(); // Its system keeps nothing for it.
+        } catch (RuntimeException e) {
+            return Optional.of(
+                    "if its database has a replication slot and a publication for it, drop them by hand: " + reason(e));
+        }
+    }
+
+    private static Optional<String> invoke(Method method, Connector connector, Object... arguments) {
+        try {
+            method.invoke(connector, arguments);
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            return Optional.of(reason(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+}
