@@ -83,6 +83,22 @@ groups:
           summary: "{{ $labels.connector }} has failed on records in the last 10 minutes"
           description: '"millrace describe {{ $labels.connector }}" shows the last error.'
 
+      - alert: MillraceMirrorRetainsLog
+        expr: max by (job, connector) (millrace_mirror_retained_bytes{job=~"millrace.*"}) > 2^30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The database of {{ $labels.connector }} keeps {{ $value | humanize1024 }}B of log for it"
+          description: Watch the database's disk until the mirror has caught up, and end long transactions.
+
+      - alert: MillraceMirrorHalted
+        expr: max by (job, connector) (millrace_mirror_halted{job=~"millrace.*"} and millrace_mirror_retained_bytes) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.connector }} does not read the log that its database keeps for it"
+          description: That log can fill the database's disk. Let the mirror continue, or delete it.
+
       - alert: MillraceLagGrowing
         expr: |
           sum by (job, consumergroup) (kafka_consumergroup_lag_sum{job=~"millrace.*"}) > 10000

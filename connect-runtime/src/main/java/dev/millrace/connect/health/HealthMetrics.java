@@ -34,7 +34,9 @@ public record HealthMetrics(PluginMetrics metrics, Vitals vitals) implements Plu
             vitals.declareWaiting(() -> value.get() instanceof Number ageMs ? ageMs.longValue() : 0);
         } else if (name.name().equals("long-work")) {
             vitals.declareLongWork(() -> value.get() instanceof Number flag && flag.intValue() == 1);
-        } else if (name.name().startsWith(MirrorGauges.PREFIX)) { vitals.mirror().declare(name.name(), value); }
+        } else if (name.name().startsWith(MirrorGauges.PREFIX)) {
+            vitals.mirror().declare(name.name(), value);
+        }
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.millrace.connect.health;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Map;
+
 /**
  * The state of a mirror.
  *
@@ -34,8 +35,9 @@ public record MirrorFigures(
         if (retainedBytes == null || (!halted && retainedBytes <= RETAINED_BYTES_MAX)) {
             return Optional.empty();
         }
-        return Optional.of(halted
-            ? "The database keeps its log while this mirror does not read it, which can fill its disk: let the mirror continue, or delete it"
-            : "The database keeps over 1 GiB of log for this mirror: watch its disk until the mirror has caught up, and end long transactions");
+        return Optional.of(
+                halted
+                        ? "The database keeps its log while this mirror does not read it, which can fill its disk: let the mirror continue, or delete it"
+                        : "The database keeps over 1 GiB of log for this mirror: watch its disk until the mirror has caught up, and end long transactions");
     }
 }

@@ -1,11 +1,12 @@
 package dev.millrace.connect.health;
 
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
-import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Collects the figures that one run of a mirror's task reports. Any thread. */
 public final class MirrorGauges {
 
@@ -29,7 +30,8 @@ public final class MirrorGauges {
     }
 
     /** Returns the figures of the plugin that reads a log; null without one, and until it has reached its database. */
-    @Nullable MirrorFigures ofLog() {
+    @Nullable
+    MirrorFigures ofLog() {
         Map<String, String> phases = new HashMap<>();
         for (String entry : Objects.toString(value("phases"), "").split(",", -1)) {
             int end = entry.indexOf('=');
@@ -39,7 +41,8 @@ public final class MirrorGauges {
         }
         Long retainedBytes = count("retained-bytes");
         return retainedBytes == null && phases.values().stream().allMatch(MirrorFigures.WAITING::equals)
-            ? null : new MirrorFigures(phases, count("delay-ms"), retainedBytes, false);
+                ? null
+                : new MirrorFigures(phases, count("delay-ms"), retainedBytes, false);
     }
 
     private @Nullable Long count(String name) {

@@ -1,11 +1,12 @@
 package dev.millrace.connect.health;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.List;
-import java.util.Collection;
-import java.util.Map;
+
 /** Decides the figures of a mirror. They outlast its task, since a database keeps most log while no task reads it. One thread. */
 public final class MirrorState {
 
@@ -57,7 +58,8 @@ public final class MirrorState {
     }
 
     private static MirrorFigures waiting(MirrorFigures known, boolean halted) {
-        return new MirrorFigures(all(known.phases().keySet(), MirrorFigures.WAITING), null, known.retainedBytes(), halted);
+        return new MirrorFigures(
+                all(known.phases().keySet(), MirrorFigures.WAITING), null, known.retainedBytes(), halted);
     }
 
     private static Map<String, String> all(Collection<String> topics, String phase) {

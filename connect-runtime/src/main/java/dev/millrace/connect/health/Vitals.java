@@ -43,7 +43,7 @@ public final class Vitals {
     private final AtomicReference<@Nullable String> newSetback = new AtomicReference<>();
     private final AtomicBoolean evidenceWanted = new AtomicBoolean();
     private final MirrorGauges mirror = new MirrorGauges();
-private volatile @Nullable String setback;
+    private volatile @Nullable String setback;
     private volatile boolean passed;
     private volatile Evidence idleness = Evidence.NONE;
     private volatile Call call = Call.PLUGIN;
@@ -112,9 +112,11 @@ private volatile @Nullable String setback;
         return longWork.getAsBoolean();
     }
 
-    public MirrorGauges mirror() { return mirror; }
+    public MirrorGauges mirror() {
+        return mirror;
+    }
 
-/** Asks for an early commit, since only a commit shows that records have passed. */
+    /** Asks for an early commit, since only a commit shows that records have passed. */
     public void requestEvidence() {
         evidenceWanted.set(!passed);
     }

@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.answer;
 
-import dev.millrace.connect.health.MirrorFigures;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +38,8 @@ public record Activity(
         @Nullable Trouble trouble,
         @JsonProperty("waits_for") List<String> waitsFor,
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MirrorFigures mirror) {
     public static final Activity NONE = new Activity(
             RunState.UNASSIGNED,
             -1,
@@ -51,9 +52,11 @@ public record Activity(
             List.of(),
             null,
             List.of(),
-            null, null, null);
+            null,
+            null,
+            null);
 
-private static final long RATE_AGE_MS_MAX = 10_000;
+    private static final long RATE_AGE_MS_MAX = 10_000;
 
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
@@ -86,7 +89,9 @@ private static final long RATE_AGE_MS_MAX = 10_000;
                 warnedAt,
                 trouble,
                 waitsFor,
-                caughtUpRevision, job, mirror);
+                caughtUpRevision,
+                job,
+                mirror);
     }
 
     /**

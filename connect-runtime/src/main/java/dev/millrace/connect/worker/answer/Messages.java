@@ -74,6 +74,7 @@ public record Messages(UnaryOperator<String> change) {
                 of(activity.trouble()),
                 activity.waitsFor(),
                 activity.caughtUpRevision(),
-                activity.job(), activity.mirror());
+                activity.job(),
+                activity.mirror());
     }
 }

@@ -22,7 +22,8 @@ public record WorkerMetrics(
         List<Connector> connectors,
         List<Task> tasks,
         Map<String, Restarts> restarts,
-        Map<String, Trouble> troubles, Map<String, MirrorFigures> mirrors) {
+        Map<String, Trouble> troubles,
+        Map<String, MirrorFigures> mirrors) {
 
     /** @param version null until the plugin has named it */
     public record Connector(

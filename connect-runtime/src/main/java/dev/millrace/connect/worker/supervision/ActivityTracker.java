@@ -1,17 +1,17 @@
 package dev.millrace.connect.worker.supervision;
 
 import dev.millrace.connect.health.MirrorFigures;
-import dev.millrace.rows.connect.Mirror;
-import java.util.ArrayList;
-import dev.millrace.connect.plan.WorkId;
-import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.connect.health.MirrorState;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.storage.ActivityStore;
+import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +34,8 @@ final class ActivityTracker {
     private final UnaryOperator<String> hideSecrets;
     private final Deque<Activity.Failure> failures;
     private final HealthWatch health;
-private final ActivityStore published;
-private MirrorState mirror;
+    private final ActivityStore published;
+    private MirrorState mirror;
     private final Map<String, Long> warnedAt = new HashMap<>();
     private @Nullable PluginThread watched;
     private Activity.Flow flow;
@@ -45,10 +45,13 @@ private MirrorState mirror;
     private @Nullable Long caughtUpRevision;
 
     /** Continues the activity that the previous owner has published. */
-ActivityTracker(WorkId id, ActivityStore published, UnaryOperator<String> hideSecrets) {
-Activity inherited = published.of(id);
-this.published = published;
-this.mirror = new MirrorState(inherited.mirror() != null ? inherited.mirror() : published.of(WorkId.of(id.connector())).mirror());
+    ActivityTracker(WorkId id, ActivityStore published, UnaryOperator<String> hideSecrets) {
+        Activity inherited = published.of(id);
+        this.published = published;
+        this.mirror = new MirrorState(
+                inherited.mirror() != null
+                        ? inherited.mirror()
+                        : published.of(WorkId.of(id.connector())).mirror());
         this.hideSecrets = hideSecrets;
         this.failures = new ArrayDeque<>(inherited.failures());
         this.flow = inherited.flow();
@@ -71,8 +74,10 @@ this.mirror = new MirrorState(inherited.mirror() != null ? inherited.mirror() : 
         watched = run.thread();
         Trouble trouble = health.look(run.thread(), nowMs);
         List<String> warnings = new ArrayList<>(run.thread().warnings());
-MirrorFigures figures = mirror(run.thread(), trouble, nowMs);
-if (figures != null) { figures.warning().ifPresent(warnings::add); }
+        MirrorFigures figures = mirror(run.thread(), trouble, nowMs);
+        if (figures != null) {
+            figures.warning().ifPresent(warnings::add);
+        }
         warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;
@@ -102,15 +107,25 @@ if (figures != null) { figures.warning().ifPresent(warnings::add); }
                 trouble,
                 waitsFor,
                 caughtUpRevision,
-                job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()), figures); }
+                job == null ? null : new Activity.Job(job.phase(), job.missingTopics(), job.produced(), job.dropped()),
+                figures);
+    }
 
-private @Nullable MirrorFigures mirror(PluginThread thread, @Nullable Trouble trouble, long nowMs) {
-if (!Mirror.isEnabled(thread.plan().config())) { mirror = new MirrorState(null); return null; }
-if (thread instanceof TaskThread task) {
-return mirror.ofTask(task.vitals().mirror(), task.counters()::declaredTopics, task.isResting() || trouble != null, nowMs);
-}
-return mirror.ofConnector(published.latest(new WorkId(thread.plan().name(), 0)).mirror());
-}
+    private @Nullable MirrorFigures mirror(PluginThread thread, @Nullable Trouble trouble, long nowMs) {
+        if (!Mirror.isEnabled(thread.plan().config())) {
+            mirror = new MirrorState(null);
+            return null;
+        }
+        if (thread instanceof TaskThread task) {
+            return mirror.ofTask(
+                    task.vitals().mirror(),
+                    task.counters()::declaredTopics,
+                    task.isResting() || trouble != null,
+                    nowMs);
+        }
+        return mirror.ofConnector(
+                published.latest(new WorkId(thread.plan().name(), 0)).mirror());
+    }
 
     private void sample(TaskCounters counters, @Nullable JobFigures job, long nowMs) {
         if (!counters.equals(sampled)) {

@@ -30,7 +30,7 @@ public record LocalMetrics(Reconciler reconciler, WorkerGroup group, ActivitySto
         List<WorkerMetrics.Connector> connectors = new ArrayList<>();
         List<WorkerMetrics.Task> tasks = new ArrayList<>();
         Map<String, WorkerMetrics.Restarts> restarts = new HashMap<>();
-Map<String, MirrorFigures> mirrors = new HashMap<>();
+        Map<String, MirrorFigures> mirrors = new HashMap<>();
         for (Supervisor run : reconciler.runs().values()) {
             PluginThread thread = run.thread();
             ConnectorPlan plan = image.connector(thread.plan().name());
@@ -43,8 +43,9 @@ Map<String, MirrorFigures> mirrors = new HashMap<>();
                                     types.apply(plan.config()),
                                     reconciler.ledger(name).restarts()))
                     .type();
-            mirrors.computeIfAbsent(plan.name(), name -> activities.latest(thread.work().id()).mirror());
-if (thread instanceof TaskThread task) {
+            mirrors.computeIfAbsent(
+                    plan.name(), name -> activities.latest(thread.work().id()).mirror());
+            if (thread instanceof TaskThread task) {
                 tasks.add(task(task, type));
             } else {
                 String className = plan.config().getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");

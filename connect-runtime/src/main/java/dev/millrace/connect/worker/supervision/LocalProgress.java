@@ -126,9 +126,7 @@ public record LocalProgress(
                 own != null && isSettled(plan, own),
                 own == null ? null : error(own),
                 type == ConnectorType.SOURCE ? ofSource(ledger, tasks) : ofSink(ledger, tasks),
-                type == ConnectorType.JOB
-                        ? warningsOfJob(plan.name(), ledger)
-                        : ledger.warnings().lines(),
+                warnings(plan, type, ledger),
                 tasks.stream().flatMap(task -> task.declaredTopics().stream()).collect(Collectors.toSet()),
                 tasks.stream()
                         .mapToLong(TaskCounters::remaining)
@@ -140,10 +138,11 @@ public record LocalProgress(
                 ledger.compared());
     }
 
-    private List<String> warningsOfJob(String connector, ConnectorLedger ledger) {
-        return Stream.concat(
-                        ledger.warnings().lines().stream(),
-                        tasksOf(connector).flatMap(task -> task.warnings().stream()))
+    private List<String> warnings(ConnectorPlan plan, ConnectorType type, ConnectorLedger ledger) {
+        Stream<String> further = type == ConnectorType.JOB
+                ? tasksOf(plan.name()).flatMap(task -> task.warnings().stream())
+                : Stream.ofNullable(statuses.mirror(plan.name())).flatMap(mirror -> mirror.warning().stream());
+        return Stream.concat(ledger.warnings().lines().stream(), further)
                 .distinct()
                 .toList();
     }

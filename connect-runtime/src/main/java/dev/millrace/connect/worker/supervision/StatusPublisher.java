@@ -134,8 +134,7 @@ public final class StatusPublisher implements StatusListener, AutoCloseable {
 
     private Published publishedOf(WorkId id) {
         return published.computeIfAbsent(
-                id,
-                key -> new Published(new ActivityTracker(id, storage.activities(), hideSecrets)));
+                id, key -> new Published(new ActivityTracker(id, storage.activities(), hideSecrets)));
     }
 
     private void publish(WorkId id, Supervisor run, Published last, long nowMs) {

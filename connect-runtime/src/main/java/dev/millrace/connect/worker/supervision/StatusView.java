@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -87,6 +88,15 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
                 .filter(Objects::nonNull)
                 .min(Trouble.WORST_FIRST)
                 .orElse(null);
+    }
+
+    /** Returns the figures of a mirror; null for another connector. */
+    public @Nullable MirrorFigures mirror(String connector) {
+        MirrorFigures ofTask =
+                storage.activities().latest(new WorkId(connector, 0)).mirror();
+        return ofTask != null
+                ? ofTask
+                : storage.activities().latest(WorkId.of(connector)).mirror();
     }
 
     private boolean isCurrent(WorkId id) {

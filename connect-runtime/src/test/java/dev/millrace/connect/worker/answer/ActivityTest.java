@@ -21,7 +21,8 @@ class ActivityTest {
             null,
             List.of(),
             null,
-            null, null);
+            null,
+            null);
 
     @Test
     void a_recent_rate_is_shown() {

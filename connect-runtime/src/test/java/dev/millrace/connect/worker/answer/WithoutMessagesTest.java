@@ -61,7 +61,8 @@ class WithoutMessagesTest {
                 trouble,
                 List.of(),
                 null,
-                null, null);
+                null,
+                null);
         var part = new StatusDetails.Part(0, RunState.FAILED, "w:1", null, activity);
 
         StatusDetails shown = WithoutMessages.of(

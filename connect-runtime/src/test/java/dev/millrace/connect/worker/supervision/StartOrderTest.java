@@ -58,7 +58,8 @@ class StartOrderTest {
                         null,
                         List.of(),
                         revision,
-                        null, null));
+                        null,
+                        null));
     }
 
     private boolean isBehind() {

@@ -1,5 +1,6 @@
 package dev.millrace.cli.deploy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.TextTable;
@@ -7,6 +8,7 @@ import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import java.util.ArrayList;
@@ -43,6 +45,10 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
             int failures,
             @Nullable Trouble trouble,
             List<Condition.Warning> warnings,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            MirrorFigures mirror,
+
             Status status) {
 
         /** @param details the answer of {@code GET /connectors/{name}/status/details} */
@@ -67,6 +73,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                                     .sum(),
                     condition.trouble(),
                     condition.warnings(),
+                    MirrorText.read(details),
                     status);
         }
 
@@ -154,6 +161,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
         List<String> lines = new ArrayList<>(List.of(
                 "deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
         lines.addAll(table.render().lines().toList());
+        parts.forEach(part -> lines.addAll(MirrorText.lines(part.name(), part.mirror())));
         lines.addAll(errors);
         return lines;
     }

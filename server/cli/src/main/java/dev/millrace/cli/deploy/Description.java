@@ -77,6 +77,7 @@ public record Description(
                 .forEach(part -> table.add(
                         header.stream().map(column -> cell(part, column)).toList()));
         lines.addAll(table.render().lines().toList());
+        lines.addAll(MirrorText.lines(name, MirrorText.read(details)));
         for (Status.Part part : status.parts()) {
             List<String> failures = failures(part, traces);
             List<String> notes = new ArrayList<>(condition(part)

@@ -3,10 +3,13 @@ package dev.millrace.cli.run;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.job.AbstractJobConnector;
+import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.EndWatch;
@@ -95,6 +98,7 @@ final class RunSession {
             throws InterruptedException {
         ConnectWorker worker = server.connectWorker();
         Graph graph = part.plan().graph();
+        StatusView statuses = worker.worker().statuses();
         Supplier<Progress> progress = () -> new Progress(graph, worker.views().progress());
         BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())
                 ? cluster
@@ -113,6 +117,22 @@ final class RunSession {
             return watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()))
                     .map(findings -> new Outcome(true, progress.get(), findings, new DeadLetters(reader).count(graph)))
                     .orElseGet(() -> Outcome.stopped(progress.get()));
+        } finally {
+            warnOfSlots(statuses);
+        }
+    }
+
+    /** No status and no alert tells of a slot after the end of this process. */
+    private void warnOfSlots(StatusView statuses) {
+        for (DeclaredConnector connector : part.connectors()) {
+            MirrorFigures mirror = statuses.mirror(connector.name());
+            if (mirror != null
+                    && mirror.retainedBytes() != null
+                    && MirrorSettings.of(connector.config()).follows()) {
+                console.line(
+                        "warning: the database of " + connector.label()
+                                + " keeps its log until the next run, which can fill its disk: to end that, run once without follow");
+            }
         }
     }
 

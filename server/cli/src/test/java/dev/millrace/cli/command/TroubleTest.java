@@ -1,19 +1,16 @@
 package dev.millrace.cli.command;
 
+import static dev.millrace.cli.command.TwoWorkers.client;
+import static dev.millrace.cli.command.TwoWorkers.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.cli.client.RestClient;
-import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.assembly.MillraceServer;
-import dev.millrace.server.config.ServerConfig;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.kafka.KafkaJob;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.data.Schema;
@@ -64,6 +60,7 @@ class TroubleTest {
 
     private static final CompletableFuture<Void> repaired = new CompletableFuture<>();
     private static final Set<Long> written = ConcurrentHashMap.newKeySet();
+    private static TwoWorkers workers;
     private static MillraceServer first;
     private static MillraceServer second;
 
@@ -139,25 +136,9 @@ class TroubleTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        Map<String, String> common = Map.of(
-                "http.listeners", "http://127.0.0.1:0",
-                "connect.offset.storage.partitions", "1",
-                "connect.status.storage.partitions", "1",
-                "connect.plugin.discovery", "service_load");
-        first = MillraceServer.start(ServerConfig.of(
-                common,
-                Map.of(
-                        "log.dirs", folder.resolve("first").toString(),
-                        "listeners", "PLAINTEXT://127.0.0.1:0",
-                        "group.initial.rebalance.delay.ms", "0",
-                        "offsets.topic.num.partitions", "1",
-                        "transaction.state.log.num.partitions", "1")));
-        second = MillraceServer.start(ServerConfig.of(
-                common,
-                Map.of(
-                        "process.roles", "connect",
-                        "log.dirs", folder.resolve("second").toString(),
-                        "bootstrap.servers", first.bootstrapServers())));
+        workers = TwoWorkers.start(folder);
+        first = workers.first();
+        second = workers.second();
         String pipeline = PIPELINE.formatted(
                 CountingSource.class.getName(),
                 RetryingSource.class.getName(),
@@ -176,23 +157,7 @@ class TroubleTest {
     @AfterAll
     static void stop() {
         repaired.complete(null);
-        second.close();
-        first.close();
-    }
-
-    private static String run(MillraceServer worker, String... command) {
-        var out = new StringWriter();
-        String[] arguments = Stream.concat(
-                        Stream.of(command),
-                        Stream.of("--url", client(worker).url().toString()))
-                .toArray(String[]::new);
-        int status = new Millrace(new PrintWriter(out), new PrintWriter(out)).execute(arguments);
-        assertThat(status).as("%s", out).isZero();
-        return out.toString();
-    }
-
-    private static RestClient client(MillraceServer worker) {
-        return new RestClient(worker.httpAddress().orElseThrow());
+        workers.close();
     }
 
     private static JsonNode details(MillraceServer worker, String part) {

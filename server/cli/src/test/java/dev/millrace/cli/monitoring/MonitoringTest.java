@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.command.CountingSource;
 import dev.millrace.cli.command.DeployedSink;
+import dev.millrace.cli.command.SlotSource;
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
@@ -58,16 +59,20 @@ class MonitoringTest {
     /** Their hashes select each partition of the offsets topic, so each node coordinates one of them. */
     private static final List<String> GROUPS = List.of("group-0", "group-1", "group-2");
 
-    private static final String PIPELINE =
-            """
+    private static final String PIPELINE = """
             name: shop
             topics: {rows: {partitions: 1}, copies: {partitions: 1}}
             connectors:
               source: {connector.class: %s, to: rows, count: 10}
               sink: {connector.class: %s, topics: copies}
+              mirror: {connector.class: %s, mirror.enable: true, connection.url: shop}
             jobs:
               copy: {class: %s}
-            """.formatted(CountingSource.class.getName(), DeployedSink.class.getName(), Copy.class.getName());
+            """.formatted(
+                    CountingSource.class.getName(),
+                    DeployedSink.class.getName(),
+                    SlotSource.class.getName(),
+                    Copy.class.getName());
 
     private static final Deque<MillraceServer> nodes = new ArrayDeque<>();
     private static Prometheus prometheus;

@@ -1,6 +1,7 @@
 package dev.millrace.console.graph;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.WithoutMessages;
 import dev.millrace.console.connectors.Health;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param plugin the simple name of the connector's or the job's class
  * @param group its consumer group; null for a source
  * @param workers the worker of each task
+ * @param mirror null unless it is one
  */
 public record Part(
         String name,
@@ -27,6 +29,7 @@ public record Part(
         Throughput throughput,
         List<String> workers,
         List<String> warnings,
+        @Nullable MirrorFigures mirror,
         @JsonIgnore Wiring wiring) {
 
     /** Parts in trouble come first. Other states keep the order, so that a graph stays in place. */
@@ -47,6 +50,7 @@ public record Part(
                 throughput.withoutMessage(),
                 workers,
                 WithoutMessages.texts(warnings).stream().distinct().toList(),
+                mirror,
                 wiring);
     }
 }

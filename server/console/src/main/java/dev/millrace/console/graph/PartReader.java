@@ -65,6 +65,7 @@ record PartReader(
                         .distinct()
                         .limit(WARNINGS_MAX)
                         .toList(),
+                worker.statuses().mirror(plan.name()),
                 wiring(plan, type, group));
     }
 

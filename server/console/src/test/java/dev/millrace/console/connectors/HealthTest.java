@@ -33,7 +33,8 @@ class HealthTest {
                 trouble,
                 List.of(waitsFor),
                 null,
-                null, null);
+                null,
+                null);
         return new StatusDetails.Part(0, state, "worker", null, activity);
     }
 

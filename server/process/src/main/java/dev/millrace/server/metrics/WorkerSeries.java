@@ -47,7 +47,7 @@ public final class WorkerSeries {
         series.reportTroubles();
         ConnectorSeries.report(worker, sink);
         JobSeries.report(worker, sink);
-MirrorSeries.report(worker.mirrors(), sink);
+        MirrorSeries.report(worker.mirrors(), sink);
     }
 
     private void reportWorker() {

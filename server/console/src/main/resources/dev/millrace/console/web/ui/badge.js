@@ -4,8 +4,8 @@ import { html } from '../lib/preact.js';
 
 /** @type {[Tone, RegExp][]} */
 const TONES = [
-  ['good', /^(running|stable|healthy|online|in sync)$/],
-  ['info', /^(finished|done|completed|leader|starting|waiting|restoring|live)$/],
+  ['good', /^(running|stable|healthy|online|in sync|following|compared)$/],
+  ['info', /^(finished|done|completed|leader|starting|waiting|restoring|live|loading|reading again)$/],
   ['warn', /rebalanc|^(restarting|retrying|stalled|unassigned|assigning|reconciling|degraded|under replicated)$/],
   ['bad', /^(failed|error|dead|offline|unhealthy|fenced)$/],
 ];

@@ -1,6 +1,7 @@
 import {
   ActionButton, api, breakable, Code, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
+import { mirrorFigures, MirrorTables } from './mirror.js';
 import { troubleText } from './shared.js';
 
 /** @typedef {import('./shared.js').Details} Details */
@@ -92,6 +93,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
   const job = row.type === 'job';
   const nouns = job ? JOB : CONNECTOR;
   const noun = nouns.part.toLowerCase();
+  const mirror = parts.find(({ activity }) => activity.mirror)?.activity.mirror;
   const warnings = parts.flatMap(({ id, state, activity }) => [
     ...activity.warnings.map((text, i) =>
       ({ origin: labelOf(id, nouns) + (i < activity.warned_at.length ? `, ${format.time(activity.warned_at[i])}` : ''), text })),
@@ -114,12 +116,14 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     <${Tiles}>
       <${Tile} label="Rate" value=${format.rate(row.rate)} />
       ${(sink || job) && html`<${Tile} label="Lag" value=${format.number(row.lag)} />`}
+      ${mirror && mirrorFigures(mirror).map(([label, value]) => html`<${Tile} label=${label} value=${value} />`)}
       <${Tile} label="Records" value=${format.number(sum(parts, ({ flow }) => flow.records))} hint="since the start" />
       ${job && html`<${JobTiles} parts=${parts} />`}
       <${Tile} label="Failed records" value=${format.number(row.failedRecords)} tone=${Number(row.failedRecords) ? 'warn' : undefined} />
       <${Tile} label="Running ${noun}s" value="${row.runningTasks} of ${row.tasks}" tone=${row.failedTasks ? 'bad' : undefined} />
     <//>
     <${ConnectorHistory} name=${row.name} height=${120} />
-    <${Section} title="${nouns.part}s" hint=${!job && used}><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
+    <${Section} title="${nouns.part}s" hint=${!job && !mirror && used}><${Tasks} name=${row.name} parts=${parts} hasLag=${sink || job} nouns=${nouns} /><//>
+    ${mirror && html`<${MirrorTables} mirror=${mirror} />`}
     <${Findings} title="Recent failures" hint="Newest first" findings=${recent} />`;
 }

@@ -11,6 +11,7 @@ import { format, href } from '../../ui/index.js';
  * @property {{records: number, recordsPerSecond: number, lag: number | null, failedRecords: number, lastError: string | null}} throughput
  * @property {string[]} workers
  * @property {string[]} warnings
+ * @property {import('../connectors/mirror.js').Mirror | null} mirror
  */
 
 /** @typedef {{name: string, partitions: number | null, records: number | null, sizeBytes: number | null, recordsPerSecond: number | null}} Topic */

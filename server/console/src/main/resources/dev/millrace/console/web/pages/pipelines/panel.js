@@ -2,6 +2,7 @@ import { ConnectorHistory } from '../../ui/history.js';
 import {
   Badge, Button, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
+import { mirrorFigures, phaseCounts } from '../connectors/mirror.js';
 import { pluginLabel, troubleText } from '../connectors/shared.js';
 import { LiveRecords } from '../records/live-records.js';
 import { isDeadLetters, sizeText, toneOf } from './model.js';
@@ -77,6 +78,7 @@ function PartPanel({ part, pipeline: { topics, local } }) {
       ['Rate', format.rate(throughput.recordsPerSecond)],
       ['Records', format.number(throughput.records)],
       part.group !== null && ['Lag', html`<a href=${href(['groups', part.group])}>${format.number(throughput.lag)}</a>`],
+      ...part.mirror ? [...mirrorFigures(part.mirror), ['Tables', phaseCounts(part.mirror)]] : [],
       ['Failed records', format.number(throughput.failedRecords)],
       [type === 'job' ? 'Instances' : 'Tasks', part.workers.length],
       !local && part.workers.length > 0 && ['Workers', [...new Set(part.workers)].join(', ')],

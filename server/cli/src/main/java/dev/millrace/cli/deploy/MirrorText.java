@@ -1,0 +1,42 @@
+package dev.millrace.cli.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.cli.TextTable;
+import dev.millrace.cli.client.RestClient;
+import dev.millrace.cli.progress.Figures;
+import dev.millrace.connect.health.MirrorFigures;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the figures of a mirror. */
+final class MirrorText {
+
+    private MirrorText() {}
+
+    /** Reads the answer of {@code GET /connectors/{name}/status/details}. Returns null for another connector. */
+    static @Nullable MirrorFigures read(@Nullable JsonNode details) {
+        JsonNode mirror = details == null ? null : details.findValue("mirror");
+        return mirror == null ? null : RestClient.as(mirror, MirrorFigures.class);
+    }
+
+    static List<String> lines(String name, @Nullable MirrorFigures mirror) {
+        if (mirror == null) {
+            return List.of();
+        }
+        Long delayMs = mirror.delayMs();
+        Long retainedBytes = mirror.retainedBytes();
+        String title = "mirror " + name + ": "
+                + (delayMs == null
+                        ? "delay unknown"
+                        : (delayMs < 10_000 ? delayMs + " ms" : delayMs / 1000 + " s") + " behind its source");
+        if (retainedBytes != null) {
+            title += ", the database keeps " + (mirror.halted() ? "at least " : "") + Figures.bytes(retainedBytes)
+                    + " of log";
+        }
+        var table = new TextTable(List.of("table", "phase"));
+        mirror.phases().forEach((topic, phase) -> table.add(List.of(topic, phase)));
+        return Stream.concat(Stream.of("", title), table.render().indent(2).lines())
+                .toList();
+    }
+}
