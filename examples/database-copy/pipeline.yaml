@@ -1,5 +1,5 @@
 sources:
-  shop: {url: "jdbc:sqlite:${data.dir}/../shop.db", follow: true, cursor: updated_at}
+  shop: {url: "jdbc:sqlite:${data.dir}/../shop.db", mirror: true, follow: true, every: 1s}
 sinks:
   copy: {url: "jdbc:sqlite:${data.dir}/copy.db"}
 show:

@@ -5,21 +5,12 @@ variables:
   user: postgres
   password: ""
   elasticsearch: http://localhost:9200
+  follow: true
 sources:
   shop:
-    type: io.debezium.connector.postgresql.PostgresConnector
-    config:
-      database.hostname: ${host}
-      database.port: ${port}
-      database.dbname: ${database}
-      database.user: ${user}
-      database.password: ${password}
-      plugin.name: pgoutput
-      exactly.once.support: required
-      # Each change becomes its new row, and a deletion becomes a tombstone.
-      transforms: row
-      transforms.row.type: io.debezium.transforms.ExtractNewRecordState
-      transforms.row.delete.tombstone.handling.mode: tombstone
-      transforms.row.replace.null.with.default: false
+    url: jdbc:postgresql://${host}:${port}/${database}
+    mirror: true
+    follow: ${follow}
+    config: {connection.user: "${user}", connection.password: "${password}"}
 sinks:
   search: {url: "${elasticsearch}"}

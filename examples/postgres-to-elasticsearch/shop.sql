@@ -8,8 +8,6 @@ CREATE TABLE products (
     updated_at  timestamptz NOT NULL,
     description text
 );
--- An update then has all columns, also a long text that it leaves unchanged.
-ALTER TABLE products REPLICA IDENTITY FULL;
 
 INSERT INTO products VALUES
     (1, 'Rye flour', 2.10, 400, '{flour,organic}', '2019-09-01', '2026-03-02 08:00:00Z', NULL),

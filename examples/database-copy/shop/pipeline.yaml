@@ -1,7 +1,9 @@
-# Creates the sample database, data/shop.db.
+# Creates the sample database, data/shop.db, or changes its orders.
+variables:
+  orders: orders.csv
 sources:
   customers: {path: customers.csv, key: id}
   products:  {path: products.csv, key: code}
-  orders:    {path: orders.csv, key: id}
+  orders:    {path: "${orders}", key: id, mirror: true}
 sinks:
   database:  {url: "jdbc:sqlite:${data.dir}/../shop.db"}

@@ -20,7 +20,7 @@ class DatabaseCopyIT {
 
             Command pipeline = terminal.start(readme.command("bin/millrace run .*/database-copy"));
             pipeline.awaitOutput(readme.outputs().get(0));
-            terminal.run(readme.command("bin/millrace copy .*"));
+            terminal.run(readme.command("bin/millrace run .*/shop --set .*"));
             pipeline.awaitOutput(readme.outputs().get(1));
             pipeline.stop();
 

@@ -21,6 +21,9 @@ final class PostgresSource implements SourceServer {
     static final Path RELEASE_15 = Path.of("/usr/lib/postgresql/15/bin");
     static final Path RELEASE_18 = SourceServer.installed("postgresql-18");
 
+    static final String SLOTS_AND_PUBLICATIONS =
+            "SELECT slot_name FROM pg_replication_slots UNION ALL SELECT pubname FROM pg_publication";
+
     private final Terminal terminal;
     private final Path programs;
     private final List<Integer> ports = new ArrayList<>();

@@ -15,45 +15,86 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs Debezium from the repositories in Maven's settings. The test takes the place of {@code psql} and {@code curl}. */
+/** The tests take the place of {@code psql} and {@code curl}. */
 @Tag("long")
 class PostgresToElasticsearchIT {
 
+    private static final String EXAMPLE = "examples/postgres-to-elasticsearch";
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
-    /** Debezium writes a moment in UTC, with six digits after the second. */
+    /** A moment arrives in UTC, with six digits after the second. */
     private static final String ROWS = """
             SELECT to_jsonb(products)
                 || jsonb_build_object('updated_at', to_char(updated_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'))
             FROM products
             """;
 
+    private static ElasticsearchNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = new ElasticsearchNode(folder);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        node.close();
+    }
+
     @Test
     void the_documents_equal_the_rows_after_inserts_updates_and_deletes(@TempDir Path folder) throws Exception {
-        try (var node = new ElasticsearchNode(folder);
-                EmbeddedPostgres postgres = startPostgres();
+        try (EmbeddedPostgres postgres = startPostgres();
                 Handle shop = createShop(postgres);
                 var terminal = new Terminal(folder)) {
-            Path example = terminal.resolve("examples/postgres-to-elasticsearch");
-            Readme readme = Readme.of(example);
-            String variables = " --set port=" + postgres.getPort() + " --set elasticsearch=" + node.url;
-            execute(shop, example.resolve("shop.sql"));
-            terminal.run(readme.command("bin/millrace plugin install .*"));
-            node.awaitStart();
+            Readme readme = Readme.of(terminal.resolve(EXAMPLE));
 
-            Command pipeline = terminal.start(readme.command("bin/millrace run .*") + variables);
-            pipeline.awaitResult(() -> assertThat(documents(node)).isNotEmpty().isEqualTo(rows(shop)));
-            execute(shop, example.resolve("changes.sql"));
-            pipeline.awaitResult(() -> assertThat(documents(node)).isEqualTo(rows(shop)));
+            Command pipeline = followChanges(
+                    terminal, shop, readme.command("bin/millrace run .*") + variables(postgres), "products");
 
             String path = readme.command("curl .*").replace("curl localhost:9200", "");
             assertThat(node.get(path)).isEqualTo(readme.outputs().get(0).strip());
+            pipeline.stop();
+            assertThat(pipeline.printed()).contains("keeps its log until the next run");
+            terminal.run(readme.command("bin/millrace run .* --set follow=false") + variables(postgres));
+            assertThat(shop.select(PostgresSource.SLOTS_AND_PUBLICATIONS)
+                            .mapToMap()
+                            .list())
+                    .isEmpty();
         }
+    }
+
+    /** Installs Debezium from the repositories in Maven's settings. */
+    @Test
+    void debezium_as_a_plugin_gives_the_same_documents(@TempDir Path folder) throws Exception {
+        try (EmbeddedPostgres postgres = startPostgres();
+                Handle shop = createShop(postgres);
+                var terminal = new Terminal(folder)) {
+            Files.copy(Path.of("src/test/resources/debezium.yaml"), folder.resolve("debezium.yaml"));
+            terminal.run("bin/millrace plugin install io.debezium:debezium-connector-postgres:3.7.1.Final");
+
+            followChanges(terminal, shop, "bin/millrace run debezium.yaml" + variables(postgres), "debezium");
+        }
+    }
+
+    private static String variables(EmbeddedPostgres postgres) {
+        return " --set port=" + postgres.getPort() + " --set elasticsearch=" + node.url;
+    }
+
+    private static Command followChanges(Terminal terminal, Handle shop, String run, String index) throws Exception {
+        execute(shop, terminal.resolve(EXAMPLE + "/shop.sql"));
+        node.awaitStart();
+        Command pipeline = terminal.start(run);
+        pipeline.awaitResult(() -> assertThat(documents(index)).isNotEmpty().isEqualTo(rows(shop)));
+        execute(shop, terminal.resolve(EXAMPLE + "/changes.sql"));
+        pipeline.awaitResult(() -> assertThat(documents(index)).isEqualTo(rows(shop)));
+        return pipeline;
     }
 
     private static EmbeddedPostgres startPostgres() throws IOException {
@@ -88,10 +129,10 @@ class PostgresToElasticsearchIT {
     }
 
     /** Returns each document by its id; none while the index is missing. */
-    private static Map<String, JsonNode> documents(ElasticsearchNode node) throws IOException {
+    private static Map<String, JsonNode> documents(String index) throws IOException {
         Map<String, JsonNode> documents = new HashMap<>();
         for (JsonNode hit :
-                JSON.readTree(node.get("/products/_search?size=100")).at("/hits/hits")) {
+                JSON.readTree(node.get("/" + index + "/_search?size=100")).at("/hits/hits")) {
             documents.put(hit.get("_id").asText(), hit.get("_source"));
         }
         return documents;

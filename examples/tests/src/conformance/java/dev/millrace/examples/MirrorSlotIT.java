@@ -1,0 +1,97 @@
+package dev.millrace.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.millrace.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The slot and the publication of a mirror in a real PostgreSQL. */
+@Tag("long")
+class MirrorSlotIT {
+
+    private static final String PIPELINE = """
+        name: replica
+        sources:
+          %s
+        sinks:
+          copy: {url: "jdbc:sqlite:copy.db"}
+        """;
+
+    @TempDir
+    Path folder;
+
+    private void write(String source) throws IOException {
+        Files.writeString(folder.resolve("replica.yaml"), PIPELINE.formatted(source));
+    }
+
+    private void prepare(PostgresSource server) throws IOException {
+        Jdbi.create(server.url())
+                .useHandle(shop ->
+                        shop.execute("CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1)"));
+        write("shop: {url: '" + server.url() + "', mirror: true, follow: true}");
+    }
+
+    private void awaitOrders(int count) {
+        await().ignoreExceptions().untilAsserted(() -> assertThat(
+                        Sql.rows("jdbc:sqlite:" + folder.resolve("copy.db"), "SELECT * FROM orders"))
+                .hasSize(count));
+    }
+
+    private static List<?> kept(PostgresSource server) {
+        return Sql.rows(server.url(), PostgresSource.SLOTS_AND_PUBLICATIONS);
+    }
+
+    @Test
+    void they_go_with_a_deleted_pipeline_or_a_line_tells_how_to_drop_them() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
+            String worker = "http://127.0.0.1:" + FreePorts.next();
+            String url = " --url " + worker;
+            prepare(server);
+            terminal.start("bin/millrace server --override listeners=PLAINTEXT://127.0.0.1:0 --override http.listeners="
+                            + worker)
+                    .awaitOutput("millrace ready");
+            terminal.run("bin/millrace apply replica.yaml --wait=0" + url);
+            awaitOrders(1);
+            await().untilAsserted(() -> assertThat(terminal.run("bin/millrace describe replica" + url))
+                    .contains("s behind its source, the database keeps")
+                    .containsPattern("shop.orders +following"));
+
+            assertThat(terminal.run("bin/millrace delete replica" + url)).doesNotContain("warning");
+            assertThat(kept(server)).isEmpty();
+
+            Jdbi.create(server.url()).useHandle(shop -> shop.execute("INSERT INTO orders VALUES (2)"));
+            terminal.run("bin/millrace rollback replica --wait=0" + url);
+            awaitOrders(2);
+            server.close();
+            assertThat(terminal.run("bin/millrace delete replica" + url))
+                    .contains("pg_drop_replication_slot", "DROP PUBLICATION");
+        }
+    }
+
+    @Test
+    void they_go_when_the_run_after_a_kill_lacks_the_source() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
+            prepare(server);
+            try (Command killed = terminal.start("bin/millrace run replica.yaml")) {
+                awaitOrders(1);
+            }
+            assertThat(kept(server)).isNotEmpty();
+            Files.writeString(folder.resolve("items.csv"), "id\n1\n");
+            write("items: {path: items.csv}");
+
+            terminal.run("bin/millrace run replica.yaml");
+
+            assertThat(kept(server)).isEmpty();
+        }
+    }
+}
