@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides the figures of a mirror. They outlast its task, since a database keeps most log while no task reads it. One thread. */
 public final class MirrorState {
 
-    /** Each change of the figures is a record for all workers. */
+    /** Each change of the figures is a record for all workers, so the numbers change less often. */
     private static final long SAMPLE_INTERVAL_MS = 2_000;
 
     private @Nullable MirrorFigures last;
@@ -33,10 +33,11 @@ public final class MirrorState {
 
     /** Returns the figures for the task. */
     public MirrorFigures ofTask(MirrorGauges gauges, Supplier<List<String>> topics, boolean halted, long nowMs) {
-        if (last == null || last.halted() != halted || nowMs >= nextSampleMs) {
+        MirrorFigures sampled = sample(gauges, topics.get(), nowMs);
+        MirrorFigures next = halted ? waiting(sampled, true) : sampled;
+        if (last == null || last.halted() != halted || !last.phases().equals(next.phases()) || nowMs >= nextSampleMs) {
             nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
-            MirrorFigures sampled = sample(gauges, topics.get(), nowMs);
-            last = halted ? waiting(sampled, true) : sampled;
+            last = next;
         }
         return last;
     }
