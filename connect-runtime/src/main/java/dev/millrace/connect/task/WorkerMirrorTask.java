@@ -115,6 +115,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             } else if (!round.step()) {
                 isEqual = true;
                 hasBeenEqual = true;
+                counters.vitals().mirror().onCompared(roundStartMs);
                 end(schedule.nextStartMs(roundStartMs, nowMs));
             }
         } catch (TaskStoppingException e) {

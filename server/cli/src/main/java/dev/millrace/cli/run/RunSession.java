@@ -5,7 +5,6 @@ import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.job.AbstractJobConnector;
-import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.RecordClients;
@@ -20,6 +19,7 @@ import dev.millrace.pipeline.report.DeadLetters;
 import dev.millrace.pipeline.report.FailureLine;
 import dev.millrace.pipeline.report.Outcome;
 import dev.millrace.pipeline.rollout.OwnWorkerRollout;
+import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.server.assembly.MillraceServer;
 import java.util.List;
 import java.util.Map;
@@ -128,10 +128,10 @@ final class RunSession {
             MirrorFigures mirror = statuses.mirror(connector.name());
             if (mirror != null
                     && mirror.retainedBytes() != null
-                    && MirrorSettings.of(connector.config()).follows()) {
+                    && MirrorSchedule.of(connector.config()).follows()) {
                 console.line(
                         "warning: the database of " + connector.label()
-                                + " keeps its log until the next run, which can fill its disk: to end that, run once without follow");
+                                + " keeps its log until the next run, which can fill its disk: one run without follow drops the replication slot");
             }
         }
     }
