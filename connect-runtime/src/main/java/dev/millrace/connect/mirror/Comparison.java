@@ -102,7 +102,7 @@ public final class Comparison {
         }
         long place = place(block, 0);
         for (ProducerRecord<byte[], byte[]> row : snapshot.read(block)) {
-            difference.addRow(place++, row.key(), row.value());
+            difference.addRow(place++, row.key(), MirrorRecords.content(row.value(), row.headers()));
         }
         return () -> addRows(block + 1);
     }
@@ -113,11 +113,12 @@ public final class Comparison {
 
     private void addRecord(ConsumerRecord<byte[], byte[]> record) {
         if (records.owns(record)) {
+            byte[] keyless = MirrorRecords.keylessRow(record);
             difference.addRecord(
                     place(record.partition(), record.offset()),
                     record.key(),
-                    record.value(),
-                    MirrorRecords.keylessRow(record));
+                    record.value() == null ? null : MirrorRecords.content(record.value(), record.headers()),
+                    keyless == null ? null : MirrorRecords.content(keyless, record.headers()));
         } else if (record.value() != null && !hasForeignRows) {
             hasForeignRows = true;
             LOG.warn(

@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.json.SchemaHeader;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +84,17 @@ public final class MirrorRecords {
                     .add(Mirror.EQUAL_ROWS, Long.toString(equalRows).getBytes(UTF_8));
         }
         return record;
+    }
+
+    /** Returns a value with its schema, which plain JSON has in a header. A target must get all rows of a column with a new type. */
+    static byte[] content(byte[] value, Headers headers) {
+        byte[] schema = SchemaHeader.find(headers, false, value);
+        return schema == null
+                ? value
+                : ByteBuffer.allocate(value.length + schema.length)
+                        .put(value)
+                        .put(schema)
+                        .array();
     }
 
     boolean owns(ConsumerRecord<byte[], byte[]> record) {

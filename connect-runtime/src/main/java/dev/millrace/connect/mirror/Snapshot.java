@@ -61,7 +61,7 @@ public final class Snapshot {
         if (row.key() != null) {
             digest.update(row.key());
         }
-        digest.update(row.value());
+        digest.update(MirrorRecords.content(row.value(), row.headers()));
         isEmpty = false;
     }
 

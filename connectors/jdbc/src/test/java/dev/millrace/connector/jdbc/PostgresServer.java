@@ -36,6 +36,9 @@ public final class PostgresServer {
                         .setPGStartupWait(Duration.ofSeconds(60))
                         .setServerConfig("listen_addresses", "127.0.0.1")
                         .setServerConfig("unix_socket_directories", "")
+                        .setServerConfig("wal_level", "logical")
+                        .setServerConfig("max_replication_slots", "20")
+                        .setServerConfig("max_prepared_transactions", "2")
                         .setLocaleConfig("locale", "C")
                         .start();
             } catch (IOException e) {

@@ -64,10 +64,7 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     List<SourceRecord> poll() {
         try {
             List<SourceRecord> records = Objects.requireNonNullElse(task.poll(), List.of());
-            if (!records.isEmpty()) {
-                SourceRecord last = records.get(records.size() - 1);
-                offsets.put(last.sourcePartition(), last.sourceOffset());
-            }
+            records.forEach(record -> offsets.put(record.sourcePartition(), record.sourceOffset()));
             return records;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
@@ -117,7 +114,7 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
                 .equals(1);
     }
 
-    private List<SourceRecord> readUntil(Predicate<List<SourceRecord>> enough) {
+    List<SourceRecord> readUntil(Predicate<List<SourceRecord>> enough) {
         Instant deadline = Instant.now().plus(Patience.LIMIT);
         List<SourceRecord> records = new ArrayList<>();
         while (!enough.test(records)) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -88,6 +89,10 @@ final class Inheritance {
 
     List<QualifiedName> tables() {
         return List.copyOf(selected);
+    }
+
+    Set<TableName> names() {
+        return selected.stream().map(QualifiedName::name).collect(Collectors.toSet());
     }
 
     /** Returns whether a table is read without the rows of its children. */

@@ -113,7 +113,12 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Finds the tables and the position. Sends nothing if the log can't be used. */
     void start() throws SQLException, NoLogException {
         Map<String, ?> stored = batches.offset(Mirror.LOG);
-        log.open(stored);
+        try {
+            log.open(stored);
+        } catch (NoLogException e) {
+            var selection = new Inheritance(config, relations, config.listTables(relations), table -> false);
+            throw new NoLogException((e.getMessage() + " " + log.furtherNeeds(selection.names())).strip());
+        }
         tables.refresh();
         Map<String, String> settings = Map.of("digest", MirroredTable.digest(config.shapingSettings()));
         String loss = stored.isEmpty() ? null : log.resume();

@@ -76,7 +76,7 @@ final class MirroredTables {
         var inheritance = new Inheritance(config, relations, found, table -> false);
         definitions.onSearch(found, inheritance.tables());
         TableDiscovery.warningsOf(inheritance, inheritance.tables(), relations).forEach(this::warn);
-        log.select(inheritance.tables().stream().map(QualifiedName::name).collect(Collectors.toSet()));
+        log.select(inheritance.names());
         tables = parentsFirst(describe(inheritance));
         isFirst = false;
         return true;

@@ -22,6 +22,11 @@ public interface ChangeLog extends AutoCloseable {
      */
     void open(Map<String, ?> stored) throws SQLException, NoLogException;
 
+    /** Returns what else these tables need after {@link #open} has refused, as further statements; empty if nothing. */
+    default String furtherNeeds(Set<TableName> tables) throws SQLException {
+        return "";
+    }
+
     /** Returns the present versions of all tables and views. Called every few seconds, so it is cheap, and waits for no lock. */
     Map<TableName, TableVersion> versions() throws SQLException;
 
@@ -66,9 +71,6 @@ public interface ChangeLog extends AutoCloseable {
      * @return the bytes that the server keeps for this reader; -1 if it keeps none for it
      */
     long confirm(Map<String, ?> durable) throws SQLException;
-
-    /** Removes all that the server keeps for this reader. In place of {@link #open}. */
-    void release(Map<String, ?> stored) throws SQLException;
 
     /** Also ends the waits of another thread. */
     @Override

@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
-import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseStatement;
-import org.postgresql.replication.PGReplicationStream;
 
 /**
  * Turns the messages of a slot into events. Changes may share a position, so its own is the end of the last transaction, and the
@@ -25,6 +23,7 @@ import org.postgresql.replication.PGReplicationStream;
 final class Decoder {
 
     private static final int AHEAD_BYTES_MAX = 1 << 20;
+    private static final int AHEAD_MESSAGES_MAX = 3 * Lookups.ROWS_MAX;
 
     private final Queries sql;
     private final Publication publication;
@@ -88,8 +87,7 @@ final class Decoder {
     }
 
     /** Returns null for a message without an event. */
-    @Nullable
-    LogEvent decode(Message message, PGReplicationStream stream) throws SQLException, InterruptedException {
+    private @Nullable LogEvent decode(Message message, SlotStream stream) throws SQLException, InterruptedException {
         if (message instanceof Message.Begin begin) {
             xid = begin.xid();
             isInTransaction = true;
@@ -111,7 +109,7 @@ final class Decoder {
                             .equals(layout.columns());
             return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
         }
-        if (++seen <= taken) {
+        if (message instanceof Message.Remark || ++seen <= taken) {
             return null;
         }
         taken = seen;
@@ -130,32 +128,20 @@ final class Decoder {
                         .toList());
     }
 
-    /** Returns the next message; null if none is at hand. */
+    /** Returns null after the wait, or after some messages without an event. */
     @Nullable
-    Message poll(PGReplicationStream stream) throws SQLException {
-        if (ahead.isEmpty()) {
-            return read(stream);
-        }
-        Message first = ahead.remove(0);
-        aheadBytes -= first instanceof Message.Row row ? row.bytes() : 0;
-        return first;
-    }
-
-    private static @Nullable Message read(PGReplicationStream stream) throws SQLException {
-        for (ByteBuffer bytes; (bytes = stream.readPending()) != null; ) {
-            Message message = Message.parse(bytes);
-            if (message != null) {
-                return message;
+    LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
+        LogEvent event = null;
+        for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
+            boolean wasAhead = !ahead.isEmpty();
+            Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);
+            aheadBytes -= wasAhead && message instanceof Message.Row row ? row.bytes() : 0;
+            if (message instanceof Message.Progress sent) {
+                return isInTransaction || taken > 0 || sent.lsn() <= lsn ? null : moveTo(sent.lsn(), 0);
             }
+            event = decode(message, stream);
         }
-        return null;
-    }
-
-    /** Follows the server through the log of other tables, when no message is at hand. */
-    @Nullable
-    LogEvent idle(PGReplicationStream stream) {
-        long sent = stream.getLastReceiveLSN().asLong();
-        return isInTransaction || taken > 0 || sent <= lsn ? null : moveTo(sent, 0);
+        return event;
     }
 
     private LogEvent moveTo(long end, long timeMs) {
@@ -164,8 +150,7 @@ final class Decoder {
     }
 
     /** Returns null if the row does not fit its table's description. */
-    private @Nullable LogEvent change(Message.Row row, PGReplicationStream stream)
-            throws SQLException, InterruptedException {
+    private @Nullable LogEvent change(Message.Row row, SlotStream stream) throws SQLException, InterruptedException {
         PublishedTable table = tables.get(row.table());
         if (table == null || !table.accept(Objects.requireNonNull(layouts.get(row.table())))) {
             return null;
@@ -196,8 +181,7 @@ final class Decoder {
     }
 
     /** Completes a row, and with it the next ones of its table. Returns null if the table was altered. */
-    private Lookups.@Nullable Wanted lookUp(
-            PublishedTable table, int oid, Message.Values values, PGReplicationStream stream)
+    private Lookups.@Nullable Wanted lookUp(PublishedTable table, int oid, Message.Values values, SlotStream stream)
             throws SQLException, InterruptedException {
         List<Lookups.Wanted> wanted = new ArrayList<>(List.of(new Lookups.Wanted(values, xid)));
         int laterXid = xid;
@@ -230,9 +214,12 @@ final class Decoder {
         return wanted.get(0);
     }
 
-    private boolean readAhead(PGReplicationStream stream) throws SQLException {
-        Message message = aheadBytes < AHEAD_BYTES_MAX && ahead.size() < 3 * Lookups.ROWS_MAX ? read(stream) : null;
+    private boolean readAhead(SlotStream stream) throws SQLException, InterruptedException {
+        if (aheadBytes >= AHEAD_BYTES_MAX || ahead.size() >= AHEAD_MESSAGES_MAX) {
+            return false;
+        }
+        Message message = stream.poll(0);
         aheadBytes += message instanceof Message.Row row ? row.bytes() : 0;
-        return message != null && ahead.add(message);
+        return !(message instanceof Message.Progress) && ahead.add(message);
     }
 }

@@ -47,8 +47,13 @@ sealed interface Message {
 
     record Truncate(List<Integer> tables) implements Message {}
 
-    /** Returns null for the messages about types and origins. */
-    static @Nullable Message parse(ByteBuffer in) {
+    /** The server has sent all transactions that end before the position. */
+    record Progress(long lsn) implements Message {}
+
+    /** Tells of a type or an origin. */
+    record Remark() implements Message {}
+
+    static Message parse(ByteBuffer in) {
         int bytes = in.remaining();
         byte kind = in.get();
         return switch (kind) {
@@ -65,7 +70,7 @@ sealed interface Message {
                 yield new Truncate(
                         Stream.generate(skip(in, 1)::getInt).limit(count).toList());
             }
-            case 'Y', 'O' -> null;
+            case 'Y', 'O' -> new Remark();
             default -> throw unknown(kind);
         };
     }

@@ -19,14 +19,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
-import org.postgresql.replication.LogSequenceNumber;
-import org.postgresql.replication.PGReplicationStream;
 import org.postgresql.replication.ReplicationSlotInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +41,6 @@ public final class PostgresLog implements ChangeLog {
     private static final String LSN = "lsn";
     private static final String TAKEN = "taken";
 
-    /** The driver can't wait for a message with a limit, so it is asked again: soon after one, and less often in a silence. */
-    private static final long POLL_MS_MAX = 25;
-
-    private static final int POLLS_PER_MS = 8;
-
     private record Session(
             Queries sql, Queries replication, Slot slot, Publication publication, int owner, String timeline) {}
 
@@ -57,12 +49,12 @@ public final class PostgresLog implements ChangeLog {
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
     private Map<String, ?> stored = Map.of();
     private String publicationVersion = "";
+    private @Nullable Publication planned;
     private @Nullable Session session;
     private @Nullable Decoder decoder;
-    private @Nullable PGReplicationStream stream;
+    private @Nullable SlotStream stream;
     private volatile @Nullable PGConnection creatingSlot;
     private long startLsn;
-    private long emptyPolls;
 
     public PostgresLog(ConnectionConfig config, String connector) {
         this.config = config;
@@ -73,7 +65,10 @@ public final class PostgresLog implements ChangeLog {
     public void open(Map<String, ?> position) throws SQLException, NoLogException {
         stored = position;
         Queries sql = connect(Map.of());
-        Requirements.check(sql);
+        Requirements.checkServer(sql);
+        String first = Slot.firstName(sql, connector);
+        planned = new Publication(sql, first);
+        Requirements.checkLevel(sql);
         Queries replication;
         List<String> system;
         try {
@@ -85,7 +80,6 @@ public final class PostgresLog implements ChangeLog {
         }
         prepare(sql);
         prepare(replication);
-        String first = Slot.firstName(sql, connector);
         String name = storedSlot(position);
         int owner = position.get(OWNER) instanceof Number known
                 ? known.intValue()
@@ -96,6 +90,11 @@ public final class PostgresLog implements ChangeLog {
         }
         session = new Session(
                 sql, replication, slot, new Publication(sql, slot.name()), owner, system.get(0) + "." + system.get(1));
+    }
+
+    @Override
+    public String furtherNeeds(Set<TableName> tables) throws SQLException {
+        return planned == null ? "" : planned.needs(tables);
     }
 
     private static @Nullable String storedSlot(Map<String, ?> position) {
@@ -113,7 +112,7 @@ public final class PostgresLog implements ChangeLog {
         sql.run("""
                 SELECT set_config(name, value, false) FROM (VALUES ('lock_timeout', '4s'), ('jit', 'off'), ('synchronous_commit', 'local'),
                     ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'), ('transaction_timeout', '0'),
-                    ('statement_timeout', '0'), ('default_transaction_read_only', 'off')) settings (name, value)
+                    ('statement_timeout', '0'), ('wal_sender_timeout', '60s'), ('default_transaction_read_only', 'off')) settings (name, value)
                 WHERE current_setting(name, true) IS NOT NULL""");
     }
 
@@ -205,49 +204,18 @@ public final class PostgresLog implements ChangeLog {
     @Override
     public @Nullable LogEvent next(long waitMs) throws SQLException, InterruptedException {
         try {
-            stream = stream == null ? startStream() : stream;
-            return next(stream, waitMs);
+            if (stream == null) {
+                startLsn = decoder().lsn();
+                stream = SlotStream.start(
+                        session().replication().connection(), session().slot().name(), startLsn);
+            }
+            return decoder().next(stream, waitMs);
         } catch (SQLException e) {
             // A new log finds a slot or a publication that has gone, and reads the tables again.
             requireSamePublication();
             String loss = session().slot().loss(decoder().lsn());
             throw loss == null ? e : new SQLTransientException(loss);
         }
-    }
-
-    private @Nullable LogEvent next(PGReplicationStream open, long waitMs) throws SQLException, InterruptedException {
-        for (long leftMs = waitMs, skipped = 0; skipped < Lookups.ROWS_MAX; skipped++) {
-            Message message = decoder().poll(open);
-            LogEvent event = message == null ? decoder().idle(open) : decoder().decode(message, open);
-            emptyPolls = message == null ? emptyPolls + 1 : 0;
-            // Asking the driver has taken a millisecond.
-            if (event != null || (message == null && --leftMs <= 0)) {
-                return event;
-            }
-            long pauseMs = Math.min(Math.min(leftMs, POLL_MS_MAX), emptyPolls / POLLS_PER_MS);
-            TimeUnit.MILLISECONDS.sleep(pauseMs);
-            leftMs -= pauseMs;
-        }
-        return null;
-    }
-
-    /** The driver makes the interval a timeout of the socket, and would lose half a message at it. {@link #confirm} sends the status. */
-    private PGReplicationStream startStream() throws SQLException {
-        startLsn = decoder().lsn();
-        return session()
-                .replication()
-                .connection()
-                .unwrap(PGConnection.class)
-                .getReplicationAPI()
-                .replicationStream()
-                .logical()
-                .withSlotName(session().slot().name())
-                .withSlotOption("proto_version", 1)
-                .withSlotOption("publication_names", session().slot().name())
-                .withStartPosition(LogSequenceNumber.valueOf(decoder().lsn()))
-                .withStatusInterval(1, TimeUnit.HOURS)
-                .withAutomaticFlush(false)
-                .start();
     }
 
     @Override
@@ -297,22 +265,22 @@ public final class PostgresLog implements ChangeLog {
 
     @Override
     public long confirm(Map<String, ?> durable) throws SQLException {
-        if (stream != null) {
-            // The position of an earlier slot may still be the durable one.
-            if (durable.get(LSN) instanceof Number lsn
-                    && lsn.longValue() >= startLsn
-                    && lsn.longValue() <= decoder().lsn()
-                    && session().timeline().equals(durable.get(TIMELINE))) {
-                stream.setFlushedLSN(LogSequenceNumber.valueOf(lsn.longValue()));
-                stream.setAppliedLSN(LogSequenceNumber.valueOf(lsn.longValue()));
-            }
-            stream.forceUpdateStatus();
+        // The position of an earlier slot may still be the durable one.
+        if (stream != null
+                && durable.get(LSN) instanceof Number lsn
+                && lsn.longValue() >= startLsn
+                && lsn.longValue() <= decoder().lsn()
+                && session().timeline().equals(durable.get(TIMELINE))) {
+            stream.confirm(lsn.longValue());
         }
         return session().slot().retainedBytes(session().owner());
     }
 
-    /** @throws ConnectException with the statements that do it by hand */
-    @Override
+    /**
+     * Removes the slot and the publication, in place of {@link #open}.
+     *
+     * @throws ConnectException with the statements that do it by hand
+     */
     public void release(Map<String, ?> position) {
         String name = storedSlot(position);
         try {

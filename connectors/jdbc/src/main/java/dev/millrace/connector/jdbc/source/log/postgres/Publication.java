@@ -129,7 +129,7 @@ final class Publication {
     void select(Set<TableName> names) throws SQLException {
         selected = names;
         read();
-        if (version().isEmpty() && sql.holds("has_database_privilege(current_database(), 'CREATE')")) {
+        if (version().isEmpty() && mayCreate()) {
             drop();
             sql.run("CREATE PUBLICATION " + name + OPTIONS);
             read();
@@ -171,6 +171,20 @@ final class Publication {
     String creation() {
         List<Table> all = wanted(table -> true);
         return "CREATE PUBLICATION " + name + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
+    }
+
+    /** Returns the {@link #creation} if the user can't do that; else empty text. */
+    String needs(Set<TableName> names) throws SQLException {
+        selected = names;
+        read();
+        return !version().isEmpty()
+                        || (mayCreate() && wanted(table -> !table.isOwn()).isEmpty())
+                ? ""
+                : creation();
+    }
+
+    private boolean mayCreate() throws SQLException {
+        return sql.holds("has_database_privilege(current_database(), 'CREATE')");
     }
 
     private boolean isOwn() throws SQLException {

@@ -12,10 +12,12 @@ final class Requirements {
 
     private static final Logger LOG = LoggerFactory.getLogger(Requirements.class);
     private static final int VERSION_MIN = 13;
+    private static final String WITH_RESTART =
+            "as an administrator, and with a restart of the server afterwards, run: ";
 
     private Requirements() {}
 
-    static void check(Queries sql) throws SQLException, NoLogException {
+    static void checkServer(Queries sql) throws SQLException, NoLogException {
         if (!sql.value("SELECT version()").startsWith("PostgreSQL")
                 || sql.connection().getMetaData().getDatabaseMajorVersion() < VERSION_MIN) {
             throw new NoLogException("it needs PostgreSQL " + VERSION_MIN + " or later");
@@ -23,9 +25,15 @@ final class Requirements {
         if (sql.holds("pg_is_in_recovery()")) {
             throw new NoLogException("the server is a standby; connect to the primary");
         }
+        if (sql.holds("current_setting('synchronous_standby_names') LIKE '%*%'")) {
+            throw new NoLogException(
+                    "commits would wait for it; name the standbys in synchronous_standby_names, in place of *");
+        }
+    }
+
+    static void checkLevel(Queries sql) throws SQLException, NoLogException {
         if (sql.holds("current_setting('wal_level') <> 'logical'")) {
-            throw new NoLogException("as an administrator, run: " + grant(sql)
-                    + "ALTER SYSTEM SET wal_level = logical; then restart the server");
+            throw new NoLogException(WITH_RESTART + grant(sql) + "ALTER SYSTEM SET wal_level = logical;");
         }
     }
 
@@ -47,9 +55,9 @@ final class Requirements {
         String state = String.valueOf(failure.getSQLState());
         if (state.equals("53400") || (state.equals("53300") && !hasWorked)) {
             String setting = state.equals("53400") ? "max_replication_slots" : "max_wal_senders";
-            return new NoLogException(setting + " is used up; as an administrator, run: ALTER SYSTEM SET " + setting
+            return new NoLogException(setting + " is used up; " + WITH_RESTART + "ALTER SYSTEM SET " + setting
                     + " = " + sql.value("SELECT CAST(current_setting(?) AS int) + 10", setting)
-                    + "; then restart the server");
+                    + ";");
         }
         // A pooler takes replication for a violation of the protocol.
         if (config.dialect().isTransient(failure) && !state.equals("08P01")) {
@@ -59,7 +67,7 @@ final class Requirements {
                 state.equals("42501")
                         ? "as an administrator, run: " + grant(sql).strip()
                         : "the server refuses replication (" + config.explain(failure)
-                                + "); connect to it without a pooler");
+                                + "); connect to it without a pooler.");
     }
 
     /** A new slot waits for all transactions that have written. */

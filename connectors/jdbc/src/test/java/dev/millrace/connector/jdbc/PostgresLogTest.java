@@ -1,0 +1,355 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or a signal. */
+@Tag("long")
+class PostgresLogTest extends SourceFixture {
+
+    private static final String LONG = "repeat('x', 9000)";
+    private static final Set<String> ROUTINE = Set.of("FOLLOW", "STORE", "COMMIT", "PROGRESS", "CAUGHT_UP");
+
+    PostgresLogTest() {
+        super(TestDatabase.POSTGRESQL);
+    }
+
+    @BeforeEach
+    void prepare() {
+        source.set(
+                "name=shop",
+                "mode=auto",
+                "pk.mode=auto",
+                "poll.interval.ms=-1",
+                "timestamp.granularity=exact_local",
+                "table.description=true",
+                "mirror.enable=true",
+                "mirror.comparison=true");
+        sql(
+                "create table t (id int primary key, v text, big text)",
+                "alter table t alter big set storage external",
+                "insert into t values (1, 'a', " + LONG + ")");
+    }
+
+    private static String word(SourceRecord record) {
+        if (record.topic() == null) {
+            return MirrorSignal.of(record).name();
+        }
+        return record.value() == null ? "-" + record.key() : record.key() + "=" + TestSource.field(record, "v");
+    }
+
+    private static String words(List<SourceRecord> records) {
+        return records.stream()
+                .map(PostgresLogTest::word)
+                .filter(word -> !ROUTINE.contains(word))
+                .collect(Collectors.joining(" "));
+    }
+
+    private List<SourceRecord> until(String word) {
+        return source.readUntil(
+                records -> records.stream().anyMatch(record -> word(record).equals(word)));
+    }
+
+    /** Starts a task, and reads until it has caught up. */
+    private List<SourceRecord> run() {
+        source.start();
+        return until("CAUGHT_UP");
+    }
+
+    /** Returns the records for statements that run while the mirror is stopped. */
+    private List<SourceRecord> after(String... statements) {
+        run();
+        stop();
+        sql(statements);
+        return run();
+    }
+
+    private void stop() {
+        source.close();
+        await("not exists (select from pg_replication_slots where active and database = current_database())");
+    }
+
+    private void await(String condition) {
+        source.readUntil(records -> value(condition).equals("t"));
+    }
+
+    private String value(String expression) {
+        return database.select("select " + expression).mapTo(String.class).one();
+    }
+
+    private String slot() {
+        return (String) source.offsets.get(Mirror.LOG).get("slot");
+    }
+
+    private static List<SourceRecord> changes(List<SourceRecord> records) {
+        return records.stream()
+                .filter(record ->
+                        record.topic() != null && record.sourcePartition().equals(Mirror.LOG))
+                .toList();
+    }
+
+    @Test
+    void the_load_has_the_rows_of_the_slots_snapshot_and_the_log_has_the_rest() {
+        sql("insert into t select generate_series(2, 300), 'a'");
+        source.set("batch.max.rows=2").start();
+        until("1=a");
+        sql("update t set v = 'b' where id = 300");
+
+        assertThat(words(until("300=b"))).endsWith("299=a 300=a COMPARE 300=b");
+    }
+
+    @Test
+    void a_killed_load_goes_on_behind_its_last_row() {
+        sql("insert into t select generate_series(2, 4), 'a'");
+        source.set("batch.max.rows=2").start();
+        until("2=a");
+        stop();
+        sql("delete from t where id = 1");
+
+        assertThat(words(run())).isEqualTo("READ_ON 3=a 4=a COMPARE -1");
+    }
+
+    @Test
+    void a_large_transaction_goes_on_within_the_rows_that_share_a_position() throws Exception {
+        run();
+        database.getConnection()
+                .unwrap(org.postgresql.PGConnection.class)
+                .getCopyAPI()
+                .copyIn(
+                        "copy t (id) from stdin",
+                        new StringReader(IntStream.range(2, 7000)
+                                .mapToObj(id -> id + "\n")
+                                .collect(Collectors.joining())));
+        List<SourceRecord> records = until("2=null");
+        assertThat(records).last().extracting(MirrorSignal::of).isNotEqualTo(MirrorSignal.COMMIT);
+        records.addAll(run());
+
+        assertThat(TestSource.ids(changes(records)))
+                .isEqualTo(IntStream.range(2, 7000).boxed().toList());
+    }
+
+    @Test
+    void the_slot_follows_the_stored_offset_through_the_log_of_other_databases_and_no_further() {
+        run();
+        String end = value("pg_current_wal_insert_lsn()");
+        try (Handle other = Jdbi.open(PostgresServer.newDatabase())) {
+            other.execute("create table noise (n int)");
+            source.readUntil(records -> {
+                other.execute("insert into noise values (1)");
+                return value("confirmed_flush_lsn > '" + end
+                                + "' from pg_replication_slots where database = current_database()")
+                        .equals("t");
+            });
+        }
+
+        assertThat(Long.valueOf(value(
+                        "confirmed_flush_lsn - '0/0' from pg_replication_slots where database = current_database()")))
+                .isLessThanOrEqualTo((Long) source.offsets.get(Mirror.LOG).get("lsn"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "select pg_drop_replication_slot('%s')",
+                "select pg_replication_slot_advance('%s', pg_current_wal_lsn())",
+                "drop publication %s",
+                "alter publication %s set (publish = 'insert')"
+            })
+    void after_a_gap_all_tables_are_read_again_with_a_warning(String damage) {
+        run();
+        stop();
+        sql("set synchronous_commit = on", "update t set v = 'b'", damage.formatted(slot()));
+
+        assertThat(words(run())).isEqualTo("READ 1=b COMPARE");
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("read again") && line.contains(slot()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "full"})
+    void an_unchanged_long_value_stays_also_under_a_new_key(String identity) {
+        sql("alter table t replica identity " + identity);
+
+        List<SourceRecord> records = after("update t set id = 2", "update t set id = 3", "update t set v = 'b'");
+
+        assertThat(words(records)).startsWith("-1 ").endsWith("-2 3=a 3=b");
+        assertThat(changes(records))
+                .filteredOn(record -> record.value() != null)
+                .allMatch(record -> TestSource.field(record, "big").equals("x".repeat(9000)));
+    }
+
+    @Test
+    void a_long_key_and_a_generated_column_arrive() {
+        sql(
+                "drop table t",
+                "create table t (id text primary key, n int, v int generated always as (n * 2) stored)",
+                "alter table t alter id set storage external",
+                "insert into t values (repeat('k', 2500), 1)");
+
+        assertThat(words(after("update t set n = 4"))).isEqualTo("k".repeat(2500) + "=8");
+    }
+
+    @Test
+    void logged_and_looked_up_values_equal_loaded_ones_in_each_type() {
+        sql(PostgresSourceTypesTest.TYPES);
+        Sample[] samples = PostgresSourceTypesTest.SAMPLES;
+        String columns = IntStream.range(0, samples.length)
+                .mapToObj(i -> "add c%d %s default %s".formatted(i, samples[i].type(), samples[i].literal()))
+                .collect(Collectors.joining(", "));
+        source.set("db.timezone=Asia/Tokyo");
+
+        List<SourceRecord> rows =
+                after("update t set v = v", "alter table t " + columns, "update t set big = big || ''").stream()
+                        .filter(record -> record.topic() != null)
+                        .toList();
+
+        assertThat(changes(rows)).hasSize(2);
+        assertThat(rows)
+                .hasSize(3)
+                .map(SourceRecord::value)
+                .containsOnly(rows.get(2).value());
+        sql("delete from t");
+        assertThat(changes(until("-1")).get(0).keySchema())
+                .isEqualTo(rows.get(2).keySchema());
+    }
+
+    @Test
+    void a_truncation_takes_the_place_of_the_changes_before_it() {
+        assertThat(words(after("update t set v = 'b'; truncate t; insert into t values (2, 'c')")))
+                .isEqualTo("TRUNCATE 2=c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "alter table t drop v, add v text default 'b'",
+                "alter table t alter v type mood using 'b'",
+                "alter table t rename v to x; alter table t rename w to v; alter table t rename x to w",
+                "alter type mood rename value 'b' to 'c'; alter type mood rename value 'a' to 'b'"
+            })
+    void a_change_of_old_rows_without_events_is_read(String change) {
+        sql("create type mood as enum ('a', 'b')", "alter table t alter v type mood using 'a', add w mood default 'b'");
+
+        assertThat(words(after(change))).isEqualTo("READ_AMID_CHANGES 1=b COMPARE_ASIDE");
+    }
+
+    @Test
+    void a_table_with_a_wider_key_is_compared_before_its_changes_go_on() {
+        assertThat(words(after("update t set v = 'b'", "alter table t alter id type bigint", "update t set v = 'c'")))
+                .isEqualTo("READ 1=c COMPARE_ASIDE");
+    }
+
+    @Test
+    void partitions_arrive_as_their_table_and_a_truncated_one_is_noticed() {
+        sql(
+                "drop table t",
+                "create table t (id int primary key, v text) partition by range (id)",
+                "create table low partition of t for values from (0) to (10)",
+                "create table high (v text, id int not null)",
+                "alter table t attach partition high default",
+                "insert into t values (1, 'a'), (2, 'b')");
+
+        assertThat(words(after("update t set id = 11 where id = 1"))).isEqualTo("-1 11=a");
+        assertThat(words(after("truncate low"))).isEqualTo("READ_AMID_CHANGES 11=a COMPARE_ASIDE");
+    }
+
+    @Test
+    void a_new_table_waits_for_a_writer_from_before_its_publication_while_the_others_go_on() {
+        run();
+        stop();
+        sql("create table later (id int primary key, v text)");
+        try (Handle writer = session()) {
+            writer.begin().execute("insert into later values (7, 'slow')");
+            source.start();
+            until("READ");
+            sql("update t set v = 'b'");
+            until("1=b");
+            writer.commit();
+        }
+
+        assertThat(words(until("COMPARE_ASIDE"))).isEqualTo("7=slow COMPARE_ASIDE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "drop constraint t_pkey",
+                "drop constraint t_pkey, add primary key (id) deferrable",
+                "replica identity nothing",
+                "add g int generated always as (id) stored, replica identity full"
+            })
+    void a_table_whose_updates_would_fail_leaves_the_publication_and_is_compared(String change) {
+        assertThat(words(after("alter table t " + change))).matches("READ \\w+=a COMPARE_ASIDE");
+
+        assertThat(database.execute("update t set v = 'b'")).isOne();
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("[public.t] arrive later"));
+    }
+
+    @Test
+    void a_user_without_the_rights_compares_until_the_printed_statements_have_run() {
+        sql("create role reader login", "grant select on t to reader");
+        source.set("connection.url=" + url.replace("user=postgres", "user=reader"));
+
+        assertThat(words(source.start().readAll())).isEqualTo("1=a");
+        sql(warnings.lines().stream()
+                .filter(line -> line.contains("run: "))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*run: ", ""));
+        source.offsets.clear();
+
+        assertThat(words(after("delete from t"))).isEqualTo("-1");
+    }
+
+    @Test
+    void a_namesake_gets_another_slot_and_each_removes_only_its_own() {
+        run();
+        TestSource first = source;
+        source = new TestSource(url);
+        source.settings.putAll(first.settings);
+        try (first) {
+            run();
+            assertThat(slot()).endsWith("_2");
+            source.set("mirror.interval.ms=-1").start().readAll();
+            assertThat(value(
+                            "string_agg(slot_name, ',') from pg_replication_slots where database = current_database()"))
+                    .isEqualTo(first.offsets.get(Mirror.LOG).get("slot"));
+        }
+        new JdbcSourceConnector().releaseSource(first.settings, first.offsets);
+
+        assertThat(
+                        value(
+                                "count(*) + (select count(*) from pg_publication) from pg_replication_slots where database = current_database()"))
+                .isEqualTo("0");
+    }
+
+    @Test
+    void on_kafka_connect_changes_arrive_and_a_truncation_stops_the_task() {
+        source.settings.remove(Mirror.COMPARISON);
+        source.set("exactly.once.support=required").start();
+        List<SourceRecord> records = until("1=a");
+        sql("update t set id = 2");
+        records.addAll(until("2=a"));
+        sql("alter table t alter v type text using 'b'");
+        records.addAll(until("2=b"));
+        sql("truncate t");
+
+        assertThat(words(records).replaceAll(" ?-offset", "").strip()).isEqualTo("1=a -1 2=a 2=b");
+        assertThatThrownBy(() -> until("TRUNCATE")).hasMessageContaining("table public.t was truncated");
+    }
+}
