@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class MirrorRecords {
 
     /** Names the connector, which deletes only its own rows. */
-    private static final String OWNER = "__mirror";
+    public static final String OWNER = "__mirror";
 
     private final Header owner;
     private final boolean ownsUnmarked;
@@ -122,7 +122,7 @@ public final class MirrorRecords {
     public static boolean hides(Header header, String topic) {
         return header.key().startsWith(OWNER)
                 && switch (header.key()) {
-                    case OWNER, Mirror.ROW -> true;
+                    case OWNER, Mirror.ROW, Mirror.TRANSACTION -> true;
                     case Mirror.KEYLESS, Mirror.REPLACES -> !names(header, topic);
                     default -> false;
                 };

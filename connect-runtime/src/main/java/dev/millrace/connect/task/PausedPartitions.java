@@ -51,6 +51,10 @@ final class PausedPartitions {
         }
     }
 
+    boolean isPausedByConnector(TopicPartition partition) {
+        return pausedByConnector.contains(partition);
+    }
+
     void rest(boolean wanted) {
         resting = wanted;
         apply();

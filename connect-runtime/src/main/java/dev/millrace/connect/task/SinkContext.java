@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.connect.Mirror;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +29,13 @@ public final class SinkContext implements SinkTaskContext {
     private final @Nullable ErrantRecordReporter reporter;
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
+    private final Set<String> mirroredTopics;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
     private long timeoutMs = NO_TIMEOUT;
     private volatile boolean commitRequested;
     private volatile boolean reporterTaken;
+    private boolean wholeTransactions;
 
     SinkContext(
             Map<String, String> config,
@@ -40,7 +43,9 @@ public final class SinkContext implements SinkTaskContext {
             PausedPartitions pauses,
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
-            TopicIdLookup topicIds) {
+            TopicIdLookup topicIds,
+            Set<String> mirroredTopics) {
+        this.mirroredTopics = mirroredTopics;
         this.topicIds = topicIds;
         this.config = Map.copyOf(config);
         this.consumer = consumer;
@@ -122,6 +127,16 @@ public final class SinkContext implements SinkTaskContext {
                 .filter(commit -> commit.getValue() != null && commit.getValue().offset() > 0)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    /** See {@link Mirror#requestWholeTransactions}, which finds this method by reflection. */
+    public Set<String> requestWholeTransactions() {
+        wholeTransactions = true;
+        return mirroredTopics;
+    }
+
+    boolean wantsWholeTransactions() {
+        return wholeTransactions;
     }
 
     /** Returns the offsets that the task has requested since the last call. */

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.whole.WholeTransactions;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,10 +18,12 @@ final class SinkLag {
 
     private final Consumer<byte[], byte[]> consumer;
     private final TaskCounters counters;
+    private final WholeTransactions whole;
     private long nextMs;
     private boolean hasJoined;
 
-    SinkLag(Consumer<byte[], byte[]> consumer, TaskCounters counters) {
+    SinkLag(Consumer<byte[], byte[]> consumer, TaskCounters counters, WholeTransactions whole) {
+        this.whole = whole;
         this.consumer = consumer;
         this.counters = counters;
     }
@@ -43,7 +46,8 @@ final class SinkLag {
         for (TopicPartition partition : consumer.assignment()) {
             OptionalLong lag = consumer.currentLag(partition);
             known &= lag.isPresent();
-            sum += Math.max(0, lag.orElse(0));
+            long held = whole.firstHeld(partition);
+            sum += Math.max(0, lag.orElse(0) + (held < 0 ? 0 : SinkInput.position(consumer, partition, held) - held));
         }
         counters.lag(known ? sum : -1);
     }

@@ -1,7 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.plan.TaskId;
-import java.time.Duration;
+import dev.millrace.connect.whole.WholeTransactions;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +13,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +31,7 @@ final class SinkOffsets {
     private final DeadOffsets dead;
     private final AcceptedOffsets accepted = new AcceptedOffsets();
     private final ConnectorLedger ledger;
+    private final WholeTransactions whole;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
@@ -51,7 +51,13 @@ final class SinkOffsets {
     private boolean failing;
     private volatile boolean abandoned;
 
-    SinkOffsets(TaskId id, Consumer<byte[], byte[]> consumer, DeadOffsets dead, ConnectorLedger ledger) {
+    SinkOffsets(
+            TaskId id,
+            Consumer<byte[], byte[]> consumer,
+            DeadOffsets dead,
+            ConnectorLedger ledger,
+            WholeTransactions whole) {
+        this.whole = whole;
         this.dead = dead;
         this.ledger = ledger;
         this.id = id;
@@ -64,6 +70,7 @@ final class SinkOffsets {
      * @param positions where the consumer starts to read
      */
     void add(Map<TopicPartition, Long> positions) {
+        whole.onAssigned(positions.keySet());
         committed.putAll(positions);
         safe.putAll(positions);
         positions.forEach(ledger::onAssigned);
@@ -83,6 +90,7 @@ final class SinkOffsets {
     }
 
     void remove(Collection<TopicPartition> partitions) {
+        whole.onRevoked(partitions);
         read.keySet().removeAll(partitions);
         delivered.keySet().removeAll(partitions);
         committed.keySet().removeAll(partitions);
@@ -147,6 +155,7 @@ final class SinkOffsets {
 
     private void move(TopicPartition partition, long offset) {
         consumer.seek(partition, offset);
+        whole.onSeek(partition);
         ledger.of(partition).onSeek(offset);
         read.remove(partition);
     }
@@ -176,13 +185,10 @@ final class SinkOffsets {
         });
     }
 
-    /** Returns the consumer's position without waiting for it. */
+    /** Returns the offset of the first held record, or else the consumer's position. Never waits. */
     long position(TopicPartition partition, long otherwise) {
-        try {
-            return consumer.position(partition, Duration.ZERO);
-        } catch (TimeoutException | WakeupException e) {
-            return otherwise;
-        }
+        long held = whole.firstHeld(partition);
+        return held >= 0 ? held : SinkInput.position(consumer, partition, otherwise);
     }
 
     Map<TopicPartition, OffsetAndMetadata> delivered(Collection<TopicPartition> partitions) {

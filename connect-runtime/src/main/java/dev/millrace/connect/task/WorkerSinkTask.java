@@ -1,11 +1,14 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.whole.HeldMemory;
+import dev.millrace.connect.whole.WholeTransactions;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +54,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final Transformations<SinkRecord> transformations;
     private final TaskClock clock;
     private final PausedPartitions pauses;
+    private final WholeTransactions whole;
     private final SinkOffsets offsets;
     private final SinkOffsetReset reset;
     private final SinkLag lag;
@@ -71,9 +75,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private boolean paused;
     private boolean stopped;
 
+    /** @param uncommittedReader creates a consumer without a group, if the task meets a mirror's transactions */
     public WorkerSinkTask(
             SinkTaskSettings settings,
             Consumer<byte[], byte[]> consumer,
+            Supplier<Consumer<byte[], byte[]>> uncommittedReader,
             Transformations<SinkRecord> transformations,
             Converters converters,
             TopicsInUse topicsInUse,
@@ -84,18 +90,20 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.transformations = transformations;
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
+        this.whole = new WholeTransactions(new SinkInput(consumer, pauses, uncommittedReader), HeldMemory.HEAP);
         DeadOffsets dead = new DeadOffsets();
         this.offsets = new SinkOffsets(
-                settings.id(), consumer, dead, settings.counters().ledger());
+                settings.id(), consumer, dead, settings.counters().ledger(), whole);
         this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
-        this.lag = new SinkLag(consumer, settings.counters());
+        this.lag = new SinkLag(consumer, settings.counters(), whole);
         this.context = new SinkContext(
                 settings.config(),
                 consumer,
                 pauses,
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
-                settings.topicIds());
+                settings.topicIds(),
+                whole.topics());
         this.instance = new SinkInstance(settings, context);
         this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets.accepted());
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
@@ -179,7 +187,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             commit(nowMs);
             settled = !offsets.areUnderWay();
         }
-        settings.counters().idle(settled && !offsets.areBehind());
+        settings.counters().idle(settled && !offsets.areBehind() && !whole.isHolding());
         if (settings.counters().idle() && settings.counters().lag() == 0) {
             vitals.onIdle(vitals.declaresOutage());
         } else {
@@ -192,12 +200,22 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         long untilMs = redeliverAtMs == 0 ? nextCommitMs : Math.min(nextCommitMs, redeliverAtMs);
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
         long pollMsMax = settings.counters().ledger().isEndExpected() ? POLL_NEAR_END_MS_MAX : POLL_MS_MAX;
-        ConsumerRecords<byte[], byte[]> records;
+        boolean gathers = context.wantsWholeTransactions() && !paused && redeliverAtMs == 0;
+        boolean hasMore = gathers && whole.hasMore();
+        ConsumerRecords<byte[], byte[]> polled;
         try {
-            records = fetch(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
+            polled = hasMore
+                    ? ConsumerRecords.empty()
+                    : fetch(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
             return false;
+        }
+        ConsumerRecords<byte[], byte[]> records = gathers ? whole.step(polled) : polled;
+        if (records.isEmpty() && (hasMore || !polled.isEmpty())) {
+            // An empty batch would tell the connector that the load has ended.
+            context.timeout(timeoutMs);
+            return true;
         }
         if (!records.isEmpty()) {
             flushed = null;
@@ -226,7 +244,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             return consumer.poll(timeout);
         } catch (OffsetOutOfRangeException e) {
             try {
-                reset.apply(e);
+                // The policy applies to the first offset that the connector lacks.
+                if (e.partitions().stream().noneMatch(whole::unread)) {
+                    reset.apply(e);
+                }
             } catch (TimeoutException again) {
                 LOG.warn("The log's offsets are not known yet: task={} partitions={}", settings.id(), e.partitions());
             }

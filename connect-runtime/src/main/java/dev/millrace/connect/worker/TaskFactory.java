@@ -390,6 +390,7 @@ final class TaskFactory implements TaskThread.Parts {
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),
+                () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 topicsInUse(owner.task()),

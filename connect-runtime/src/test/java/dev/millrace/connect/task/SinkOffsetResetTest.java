@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.whole.HeldMemory;
+import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.connect.worker.supervision.WarningCapture;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +32,10 @@ class SinkOffsetResetTest {
     private static final TopicPartition IN = new TopicPartition("in", 0);
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+    private final WholeTransactions whole = new WholeTransactions(
+            new SinkInput(consumer, new PausedPartitions(consumer), () -> consumer), HeldMemory.HEAP);
     private final SinkOffsets offsets =
-            new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
+            new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger(), whole);
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeEach
@@ -80,7 +84,7 @@ class SinkOffsetResetTest {
     @ParameterizedTest
     @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "3,", "4,"})
     void a_target_that_has_gone_back_loses_the_records_that_it_had(long position, String warning) {
-        var before = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger());
+        var before = new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger(), whole);
         var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
         before.add(Map.of(IN, 0L));
         before.accepted().add(List.of(new ConsumedRecord(last, SchemaAndValue.NULL, SchemaAndValue.NULL, 0L, null)));

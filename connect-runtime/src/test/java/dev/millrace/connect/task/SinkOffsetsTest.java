@@ -3,6 +3,8 @@ package dev.millrace.connect.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.whole.HeldMemory;
+import dev.millrace.connect.whole.WholeTransactions;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,7 +23,10 @@ class SinkOffsetsTest {
 
     private final RecordingConsumer consumer = new RecordingConsumer();
     private final DeadOffsets dead = new DeadOffsets();
-    private final SinkOffsets offsets = new SinkOffsets(new TaskId("sink", 0), consumer, dead, new ConnectorLedger());
+    private final WholeTransactions whole = new WholeTransactions(
+            new SinkInput(consumer, new PausedPartitions(consumer), () -> consumer), HeldMemory.HEAP);
+    private final SinkOffsets offsets =
+            new SinkOffsets(new TaskId("sink", 0), consumer, dead, new ConnectorLedger(), whole);
 
     @BeforeEach
     void giveUpRecord() {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connect.health.Symptoms.Evidence;
+import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.rows.connect.Mirror;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.Metrics;
@@ -38,6 +41,7 @@ class WorkerSinkTaskTest {
     private final ScriptedSink task = new ScriptedSink();
     private final TaskCounters counters = new TaskCounters();
     private final RecordingConsumer consumer = new RecordingConsumer();
+    private final MockConsumer<byte[], byte[]> ends = new MockConsumer<>("earliest");
     private final List<FailedRecord> reported = new ArrayList<>();
     private final List<Transformations.Link<SinkRecord>> links = new ArrayList<>();
     private final TreeSet<String> topicsInUse = new TreeSet<>();
@@ -66,6 +70,7 @@ class WorkerSinkTaskTest {
                 new SinkTaskSettings(
                         ID, task, Map.of("topics", "lines"), errors, counters, reports, COMMIT_INTERVAL_MS),
                 consumer,
+                () -> ends,
                 new Transformations<>(links),
                 new Converters(keys, values, new SimpleHeaderConverter()),
                 topicsInUse::add,
@@ -102,6 +107,67 @@ class WorkerSinkTaskTest {
 
     private void failing(RuntimeException error) {
         task.failures.add(error);
+    }
+
+    @Nested
+    class that_holds_a_part_of_a_transaction {
+
+        private void change(TopicPartition partition) {
+            byte[] seven = {'7'};
+            var record = new ConsumerRecord<byte[], byte[]>("lines", partition.partition(), 0, null, seven);
+            record.headers().add(MirrorRecords.OWNER, seven).add(Mirror.TRANSACTION, seven);
+            consumer.addRecord(record);
+        }
+
+        @BeforeEach
+        void hold() {
+            task.onStart = Mirror::requestWholeTransactions;
+            start();
+            consumer.rebalance(List.of(LINES_0, LINES_1));
+            consumer.updateEndOffsets(Map.of(LINES_0, 1L, LINES_1, 1L));
+            ends.updateEndOffsets(Map.of(LINES_0, 1L, LINES_1, 1L));
+            change(LINES_0);
+            step();
+        }
+
+        @Test
+        void neither_puts_nor_commits_it_and_counts_it_as_lag() {
+            stepAfter(COMMIT_INTERVAL_MS);
+
+            assertThat(task.values).isEmpty();
+            assertThat(task.offered.get(LINES_0).offset()).isZero();
+            assertThat(counters.lag()).isEqualTo(2);
+            assertThat(counters.idle()).isFalse();
+        }
+
+        @Test
+        void puts_it_with_the_rest_and_without_its_headers() {
+            change(LINES_1);
+            step();
+
+            assertThat(task.puts).isOne();
+            assertThat(task.records).hasSize(2).allMatch(record -> record.headers()
+                    .isEmpty());
+        }
+
+        @Test
+        void does_not_wait_for_a_partition_that_the_connector_has_paused() {
+            task.context().pause(LINES_1);
+            step();
+
+            assertThat(task.values).containsExactly(7L);
+        }
+
+        @Test
+        void drops_it_at_a_rewind() {
+            task.context().offset(LINES_0, 0);
+            step();
+            change(LINES_0);
+            change(LINES_1);
+            step();
+
+            assertThat(task.values).hasSize(2);
+        }
     }
 
     @Nested

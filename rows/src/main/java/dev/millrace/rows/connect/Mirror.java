@@ -2,8 +2,10 @@ package dev.millrace.rows.connect;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
  * The words between the worker that runs a mirror and the plugins at both ends. For each comparison, the worker starts a new task of
@@ -78,6 +80,21 @@ public final class Mirror {
 
     public static boolean isEnabled(Map<String, ?> settings) {
         return String.valueOf(settings.get(ENABLE)).strip().equalsIgnoreCase("true");
+    }
+
+    /**
+     * Asks a sink's worker for batches that consist of whole transactions of their mirrors' sources. Returns a view of the topics that
+     * have had such changes, for the task's thread. It stays empty on Kafka Connect.
+     */
+    public static Set<?> requestWholeTransactions(SinkTaskContext context) {
+        try {
+            return (Set<?>)
+                    context.getClass().getMethod("requestWholeTransactions").invoke(context);
+        } catch (NoSuchMethodException e) {
+            return Set.of();
+        } catch (ReflectiveOperationException e) {
+            throw new ConnectException("whole transactions can't be requested from the worker: " + e, e);
+        }
     }
 
     public static boolean isKeyless(ConnectRecord<?> record) {

@@ -34,6 +34,13 @@ public final class RecordClients {
         return ClientFactory.consumer(readerSettings(configured));
     }
 
+    /** Creates such a consumer whose end offsets are the high watermarks. */
+    public static Consumer<byte[], byte[]> uncommittedReader(Map<String, Object> configured) {
+        Map<String, Object> settings = readerSettings(configured);
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted");
+        return ClientFactory.consumer(settings);
+    }
+
     /** Returns a member of a classic group that commits nothing. */
     public static Consumer<byte[], byte[]> visitor(Map<String, Object> configured, String group) {
         Map<String, Object> settings = readerSettings(configured);

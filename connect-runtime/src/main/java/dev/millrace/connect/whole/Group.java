@@ -1,0 +1,33 @@
+package dev.millrace.connect.whole;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.millrace.connect.mirror.MirrorRecords;
+import dev.millrace.rows.connect.Mirror;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Names the records of a mirror that a target applies together: one or more whole transactions of the source. */
+record Group(String mirror, long number) {
+
+    /** Returns null for a record without a valid number. */
+    static @Nullable Group of(ConsumerRecord<?, ?> record) {
+        String number = text(record, Mirror.TRANSACTION);
+        String mirror = number == null ? null : mirrorOf(record);
+        try {
+            return mirror == null ? null : new Group(mirror, Long.parseLong(number));
+        } catch (NumberFormatException e) {
+            return null; // Any producer can write these headers.
+        }
+    }
+
+    static @Nullable String mirrorOf(ConsumerRecord<?, ?> record) {
+        return text(record, MirrorRecords.OWNER);
+    }
+
+    private static @Nullable String text(ConsumerRecord<?, ?> record, String name) {
+        Header header = record.headers().lastHeader(name);
+        return header == null || header.value() == null ? null : new String(header.value(), UTF_8);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.millrace.connect.whole;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The memory for the unfinished transactions of all sinks of a worker. Thread-safe. */
+public final class HeldMemory {
+
+    public static final HeldMemory HEAP = new HeldMemory(Runtime.getRuntime().maxMemory() / 3);
+
+    private final long bytesMax;
+    private final AtomicLong used = new AtomicLong();
+
+    HeldMemory(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void add(long bytes) {
+        used.addAndGet(bytes);
+    }
+
+    /** A small group stays whole while the large ones of other sinks fill the memory. */
+    boolean refuses(long groupBytes) {
+        return used.get() > bytesMax && groupBytes > bytesMax / 16;
+    }
+
+    /** Returns how far one sink reads ahead. These records are not converted yet, and take a quarter of their estimate. */
+    long aheadBytesMax() {
+        return bytesMax / 4;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.millrace.connect.whole;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.jspecify.annotations.Nullable;
+
+/** The held records of one partition, in their order. */
+final class Lane {
+
+    static final long NONE = -1;
+
+    /** The estimated memory of a record in all its forms, up to the driver's. */
+    private static final int RECORD_BYTES = 1_000;
+
+    private static final int BYTES_PER_BYTE = 4;
+
+    /** The high watermarks of all partitions, as of one step. */
+    record Ends(long step, Map<TopicPartition, Long> offsets) {
+        long of(Lane lane) {
+            return offsets.getOrDefault(lane.partition, 0L);
+        }
+    }
+
+    private record Held(ConsumerRecord<byte[], byte[]> record, long bytes) {}
+
+    /** Neighbours of one group, or of none. Never empty. */
+    static final class Run {
+        final @Nullable Group group;
+        private final Deque<Held> records = new ArrayDeque<>(1);
+        long bytes;
+
+        /** The first ends that were looked up after the run began. */
+        @Nullable
+        Ends ends;
+
+        private Run(@Nullable Group group) {
+            this.group = group;
+        }
+    }
+
+    final TopicPartition partition;
+    final Deque<Run> runs = new ArrayDeque<>(1);
+    long bytes;
+
+    /** The mirror of the last record, and the step in which that arrived. */
+    @Nullable
+    String mirror;
+
+    long arrivalStep = NONE;
+
+    /** The next offset to read while the lane is parked. */
+    long parkedAt = NONE;
+
+    private Header[] lastHeaders = {};
+    private @Nullable Group lastGroup;
+
+    Lane(TopicPartition partition) {
+        this.partition = partition;
+    }
+
+    /** Neighbours share their equal headers, which are most of a small record. */
+    void add(ConsumerRecord<byte[], byte[]> record) {
+        Header[] headers = record.headers().toArray();
+        long size = length(record.key()) + length(record.value());
+        boolean differs = headers.length != lastHeaders.length;
+        for (int i = 0; i < headers.length; i++) {
+            // Until both parts are read, a header keeps the buffer of its whole fetch.
+            String name = headers[i].key();
+            byte[] value = headers[i].value();
+            if (i < lastHeaders.length
+                    && name.equals(lastHeaders[i].key())
+                    && Arrays.equals(value, lastHeaders[i].value())) {
+                headers[i] = lastHeaders[i];
+            } else {
+                differs = true;
+                size += length(value);
+            }
+        }
+        lastHeaders = headers;
+        lastGroup = differs ? Group.of(record) : lastGroup;
+        if (runs.isEmpty() || !Objects.equals(runs.getLast().group, lastGroup)) {
+            runs.add(new Run(lastGroup));
+        }
+        Held held = new Held(with(record, headers), RECORD_BYTES + BYTES_PER_BYTE * size);
+        runs.getLast().records.add(held);
+        count(runs.getLast(), held.bytes());
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private static ConsumerRecord<byte[], byte[]> with(ConsumerRecord<byte[], byte[]> record, Header[] headers) {
+        return new ConsumerRecord<>(
+                record.topic(),
+                record.partition(),
+                record.offset(),
+                record.timestamp(),
+                record.timestampType(),
+                record.serializedKeySize(),
+                record.serializedValueSize(),
+                record.key(),
+                record.value(),
+                new RecordHeaders(headers),
+                record.leaderEpoch());
+    }
+
+    private void count(Run run, long added) {
+        run.bytes += added;
+        bytes += added;
+    }
+
+    boolean startsWith(@Nullable Group group) {
+        return !runs.isEmpty() && Objects.equals(runs.getFirst().group, group);
+    }
+
+    /** Returns the offset of the first record that is read and not released, or {@link #NONE}. */
+    long firstOffset() {
+        return runs.isEmpty()
+                ? parkedAt
+                : runs.getFirst().records.getFirst().record().offset();
+    }
+
+    /** Moves records of the first run to a list until they have this size, and returns their size. */
+    long release(List<ConsumerRecord<byte[], byte[]>> released, long wantedBytes) {
+        Run run = runs.getFirst();
+        long before = bytes;
+        while (!run.records.isEmpty() && before - bytes < wantedBytes) {
+            Held held = run.records.removeFirst();
+            released.add(held.record());
+            count(run, -held.bytes());
+        }
+        if (run.records.isEmpty()) {
+            runs.removeFirst();
+        }
+        return before - bytes;
+    }
+
+    /** Takes no more records, and drops those after the first one beyond a size. That one shows the lane's next group. */
+    void park(long keptBytes) {
+        Run run = runs.getLast();
+        while (bytes - run.records.getLast().bytes() > keptBytes) {
+            count(run, -run.records.removeLast().bytes());
+            if (run.records.isEmpty()) {
+                runs.removeLast();
+                run = runs.getLast();
+            }
+        }
+        parkedAt = run.records.getLast().record().offset() + 1;
+    }
+
+    boolean isParked() {
+        return parkedAt != NONE;
+    }
+}

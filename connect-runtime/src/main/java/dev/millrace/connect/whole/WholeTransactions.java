@@ -1,0 +1,324 @@
+package dev.millrace.connect.whole;
+
+import dev.millrace.connect.whole.Lane.Ends;
+import dev.millrace.connect.whole.Lane.Run;
+import dev.millrace.rows.connect.Mirror;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which consumed records a sink gets next, so that each batch has whole {@link Group}s, in the order of their numbers.
+ *
+ * <p>A consumer sees a group's first record only after all of them are written. They thus lie below the high watermarks that are
+ * looked up afterwards. The group is whole when each partition has reached its watermark or shows another group. Only held records
+ * decide, so a rewind or a number that goes back needs no care.
+ *
+ * <p>A partition that is far ahead is parked: the consumer moves to its end, and comes back later. With a pause, the consumer would keep
+ * a whole fetch for each partition. Task's thread only.
+ */
+public final class WholeTransactions {
+
+    /** The sink's consumer and its brokers. */
+    public interface Input {
+        /** Returns a negative number if the position is not known yet. */
+        long position(TopicPartition partition);
+
+        void seek(TopicPartition partition, long offset);
+
+        /** Returns whether the connector has paused a partition. No group waits for it. */
+        boolean isPaused(TopicPartition partition);
+
+        /** Returns null if the brokers don't answer. */
+        @Nullable
+        Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
+
+    /** A batch of this size gets no further group. */
+    private static final long BATCH_BYTES = 2_000_000;
+
+    /** The next poll may read this many offsets: 500 records, each with a commit marker. */
+    private static final int POLL_OFFSETS = 1_000;
+
+    private final Input input;
+    private final HeldMemory memory;
+    private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
+
+    /** The last group of each mirror that was too large. */
+    private final Map<String, Group> inParts = new HashMap<>();
+
+    private final Set<String> topics = new HashSet<>();
+
+    private Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> batch = new LinkedHashMap<>();
+    private long batchBytes;
+    private long reservedBytes;
+    private boolean holding;
+    private boolean mayReadAhead;
+    private long step;
+    private long askedStep;
+    private @Nullable Ends ends;
+
+    public WholeTransactions(Input input, HeldMemory memory) {
+        this.input = input;
+        this.memory = memory;
+    }
+
+    public void onAssigned(Collection<TopicPartition> partitions) {
+        partitions.forEach(partition -> lanes.put(partition, new Lane(partition)));
+        lanes.values().forEach(lane -> lane.runs.forEach(run -> run.ends = null));
+    }
+
+    public void onRevoked(Collection<TopicPartition> partitions) {
+        partitions.forEach(lanes::remove);
+        reserve(0);
+    }
+
+    /** Drops the records of a partition in which the task has moved the consumer. */
+    public void onSeek(TopicPartition partition) {
+        lanes.replace(partition, new Lane(partition));
+    }
+
+    /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
+    public boolean unread(TopicPartition partition) {
+        long first = firstHeld(partition);
+        if (first >= 0) {
+            input.seek(partition, first);
+            onSeek(partition);
+        }
+        return first >= 0;
+    }
+
+    /** Returns the first offset that is read and not released; negative if there is none. */
+    public long firstHeld(TopicPartition partition) {
+        Lane lane = lanes.get(partition);
+        return lane == null ? Lane.NONE : lane.firstOffset();
+    }
+
+    /** Returns a view of the topics that have had a mirror's changes. */
+    public Set<String> topics() {
+        return Collections.unmodifiableSet(topics);
+    }
+
+    long heldBytes() {
+        return lanes.values().stream().mapToLong(lane -> lane.bytes).sum();
+    }
+
+    public boolean isHolding() {
+        return holding;
+    }
+
+    /** Returns whether the last batch was full. The next step must then come without a poll. */
+    public boolean hasMore() {
+        return holding && batchBytes >= BATCH_BYTES;
+    }
+
+    /** Takes the records of a poll, and returns the next batch. */
+    public ConsumerRecords<byte[], byte[]> step(ConsumerRecords<byte[], byte[]> polled) {
+        step++;
+        batchBytes = 0;
+        polled.partitions().forEach(partition -> add(partition, polled.records(partition)));
+        if (holding) {
+            lanes.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
+            while (batchBytes < BATCH_BYTES && releaseNext()) {
+                mayReadAhead = true;
+            }
+            if (!hasMore()) {
+                steer();
+            }
+            holding = lanes.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
+        } else {
+            reserve(0);
+        }
+        var released = new ConsumerRecords<>(batch, Map.of());
+        batch = new LinkedHashMap<>();
+        return released;
+    }
+
+    private void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
+        Lane lane = lanes.computeIfAbsent(partition, Lane::new);
+        if (lane.isParked()) {
+            return;
+        }
+        lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
+        lane.arrivalStep = step;
+        if (lane.runs.isEmpty() && !hasNumbers(records)) {
+            batch.put(partition, records);
+        } else {
+            records.forEach(lane::add);
+            topics.add(partition.topic());
+            holding = true;
+        }
+    }
+
+    private static boolean hasNumbers(List<ConsumerRecord<byte[], byte[]>> records) {
+        for (ConsumerRecord<byte[], byte[]> record : records) {
+            if (record.headers().lastHeader(Mirror.TRANSACTION) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether it has released records. */
+    private boolean releaseNext() {
+        if (release(null, BATCH_BYTES)) {
+            return true;
+        }
+        Collection<Group> next = nextGroups();
+        reserve(batchBytes + next.stream().mapToLong(this::bytesOf).sum());
+        for (Group group : next) {
+            if (group.equals(inParts.get(group.mirror()))) {
+                return release(group, BATCH_BYTES);
+            }
+            if (isWhole(group)) {
+                return release(group, Long.MAX_VALUE);
+            }
+            if (batchBytes == 0 && memory.refuses(bytesOf(group))) {
+                LOG.warn(
+                        "A transaction of {} is too large for the memory, so readers of the target see it arrive in parts; raise MILLRACE_HEAP if they must not.",
+                        group.mirror());
+                inParts.put(group.mirror(), group);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean release(@Nullable Group group, long batchBytesMax) {
+        long before = batchBytes;
+        for (Lane lane : lanes.values()) {
+            if (lane.startsWith(group) && batchBytes < batchBytesMax) {
+                batchBytes += lane.release(
+                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()), batchBytesMax - batchBytes);
+            }
+        }
+        return batchBytes > before;
+    }
+
+    /** Returns the lowest group of each mirror among those that are first in a lane. */
+    private Collection<Group> nextGroups() {
+        Map<String, Group> next = new LinkedHashMap<>();
+        for (Lane lane : lanes.values()) {
+            Group group = lane.runs.isEmpty() ? null : lane.runs.getFirst().group;
+            if (group != null) {
+                next.merge(group.mirror(), group, (one, other) -> one.number() <= other.number() ? one : other);
+            }
+        }
+        return next.values();
+    }
+
+    private List<Run> runsOf(Group group) {
+        return lanes.values().stream()
+                .filter(lane -> lane.startsWith(group))
+                .map(lane -> lane.runs.getFirst())
+                .toList();
+    }
+
+    private long bytesOf(Group group) {
+        return runsOf(group).stream().mapToLong(run -> run.bytes).sum();
+    }
+
+    private void reserve(long bytes) {
+        memory.add(bytes - reservedBytes);
+        reservedBytes = bytes;
+    }
+
+    private boolean isWhole(Group group) {
+        Ends limits = runsOf(group).stream()
+                .map(run -> run.ends)
+                .filter(Objects::nonNull)
+                .min(Comparator.comparingLong(Ends::step))
+                .orElseGet(this::currentEnds);
+        return limits != null
+                && lanes.values().stream()
+                        .noneMatch(lane -> mayContinue(lane, group, limits) && position(lane) < limits.of(lane));
+    }
+
+    private boolean mayContinue(Lane lane, Group group, Ends limits) {
+        if (!lane.runs.isEmpty()) {
+            return lane.runs.size() == 1 && lane.startsWith(group);
+        }
+        // A plain copy can become a mirror, so only a fresh record shows that a topic is not the mirror's.
+        return !input.isPaused(lane.partition)
+                && (lane.mirror == null ? lane.arrivalStep < limits.step() : lane.mirror.equals(group.mirror()));
+    }
+
+    private long position(Lane lane) {
+        return lane.isParked() ? lane.parkedAt : input.position(lane.partition);
+    }
+
+    /** Asks the brokers at most once in a step. */
+    private @Nullable Ends currentEnds() {
+        if (askedStep != step) {
+            askedStep = step;
+            Map<TopicPartition, Long> offsets = input.highWatermarks(lanes.keySet());
+            ends = offsets == null ? null : new Ends(step, offsets);
+            for (Lane lane : lanes.values()) {
+                lane.runs.forEach(run -> run.ends = run.ends == null ? ends : run.ends);
+            }
+        }
+        return ends;
+    }
+
+    /** Parks the lanes that are far ahead, and reads on in those that the next groups need. */
+    private void steer() {
+        Collection<Group> next = nextGroups();
+        long busy = lanes.values().stream().filter(lane -> !lane.runs.isEmpty()).count();
+        long share = memory.aheadBytesMax() / Math.max(1, busy);
+        for (Lane lane : lanes.values()) {
+            Run first = lane.runs.peekFirst();
+            long needed = first != null && next.contains(first.group) ? first.bytes : 0;
+            long ahead = lane.bytes - needed;
+            if (ahead == 0) {
+                resume(lane);
+            } else if (ahead > (lane.arrivalStep == step ? share : 2 * share)) {
+                Ends current = lane.isParked() ? null : currentEnds();
+                lane.park(needed + share * 3 / 2);
+                if (current != null) {
+                    input.seek(lane.partition, current.of(lane));
+                }
+            }
+        }
+        keepFetchesShort();
+    }
+
+    /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
+    private void keepFetchesShort() {
+        Ends known = ends;
+        Lane parked = lanes.values().stream()
+                .filter(Lane::isParked)
+                .min(Comparator.comparingLong(lane -> lane.bytes))
+                .orElse(null);
+        if (mayReadAhead
+                && parked != null
+                && known != null
+                && lanes.values().stream()
+                        .allMatch(lane -> lane.isParked() || known.of(lane) - position(lane) <= POLL_OFFSETS)) {
+            mayReadAhead = false;
+            resume(parked);
+        }
+    }
+
+    private void resume(Lane lane) {
+        if (lane.isParked()) {
+            input.seek(lane.partition, lane.parkedAt);
+            lane.parkedAt = Lane.NONE;
+        }
+    }
+}

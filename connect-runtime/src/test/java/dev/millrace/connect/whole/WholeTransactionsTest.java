@@ -1,0 +1,260 @@
+package dev.millrace.connect.whole;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.mirror.MirrorRecords;
+import dev.millrace.rows.connect.Mirror;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class WholeTransactionsTest {
+
+    private static final int SEEDS = 150;
+    private static final int MEMORY_RECORDS = 200;
+    private static final int POLL_RECORDS = 8;
+
+    /** A partition. Null stands for a marker, or for a record that compaction has removed. */
+    private static final class Log {
+        final TopicPartition name;
+        final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        int stable;
+        int position;
+        int delivered;
+        boolean paused;
+
+        Log(int index) {
+            name = new TopicPartition("t", index);
+        }
+
+        void add(String mirror, Object number) {
+            var record = new ConsumerRecord<byte[], byte[]>("t", name.partition(), records.size(), null, null);
+            if (mirror != null) {
+                record.headers().add(MirrorRecords.OWNER, mirror.getBytes(UTF_8));
+            }
+            if (number != null) {
+                record.headers().add(Mirror.TRANSACTION, number.toString().getBytes(UTF_8));
+            }
+            records.add(record);
+        }
+
+        int nextOffset() {
+            int next = delivered;
+            while (next < records.size() && records.get(next) == null) {
+                next++;
+            }
+            return next;
+        }
+    }
+
+    /** Mirror a writes partitions 0 to 3, mirror b writes 4 and 5, and other programs write 6. */
+    private static final class World implements WholeTransactions.Input {
+        final List<Log> logs = IntStream.range(0, 7).mapToObj(Log::new).toList();
+        final WholeTransactions whole = new WholeTransactions(this, new HeldMemory(MEMORY_RECORDS * 1_000));
+        final Set<Group> torn = new HashSet<>();
+        final Random random;
+        final String seed;
+        long number;
+        int lookUps;
+
+        World(int seed) {
+            this.seed = "seed " + seed;
+            this.random = new Random(seed);
+            whole.onAssigned(logs.stream().map(log -> log.name).toList());
+        }
+
+        Log any() {
+            return logs.get(random.nextInt(logs.size()));
+        }
+
+        void commit(String mirror, int rows) {
+            number += 1 + random.nextInt(3);
+            for (int i = 0; i < rows; i++) {
+                Log log = logs.get(mirror.equals("a") ? random.nextInt(1 + random.nextInt(4)) : 4 + random.nextInt(2));
+                log.add(mirror, number);
+                if (random.nextInt(4) == 0) {
+                    log.records.add(null);
+                }
+            }
+        }
+
+        void commitAny() {
+            commit(random.nextBoolean() ? "a" : "b", 1 + random.nextInt(30));
+        }
+
+        /** One partition gets its markers, and one is read. */
+        void step() {
+            Log marked = any();
+            marked.stable = marked.records.size();
+            Log log = any();
+            List<ConsumerRecord<byte[], byte[]>> polled = new ArrayList<>();
+            for (int i = random.nextInt(POLL_RECORDS); i >= 0 && !log.paused && log.position < log.stable; i--) {
+                polled.add(log.records.get(log.position++));
+            }
+            polled.removeIf(Objects::isNull);
+            deliver(whole.step(
+                    new ConsumerRecords<>(polled.isEmpty() ? Map.of() : Map.of(log.name, polled), Map.of())));
+        }
+
+        void deliver(ConsumerRecords<byte[], byte[]> batch) {
+            Map<String, Long> highest = new HashMap<>();
+            for (var record : batch) {
+                Log log = logs.get(record.partition());
+                check(!log.paused && record.offset() == log.nextOffset(), "each record comes once, in order");
+                log.delivered = (int) record.offset() + 1;
+                Group group = Group.of(record);
+                if (group != null) {
+                    highest.merge(group.mirror(), group.number(), Math::max);
+                }
+            }
+            for (Log log : logs) {
+                int next = log.nextOffset();
+                long held = whole.firstHeld(log.name);
+                check((held < 0 ? log.position : held) <= next, "no commit passes a held record");
+                Group left = next < log.records.size() ? Group.of(log.records.get(next)) : null;
+                if (left != null && left.number() <= highest.getOrDefault(left.mirror(), Long.MIN_VALUE)) {
+                    torn.add(left);
+                }
+            }
+            check(whole.heldBytes() < 2 * MEMORY_RECORDS * 1_000, "the memory is bounded");
+        }
+
+        void check(boolean holds, String rule) {
+            if (!holds) {
+                throw new AssertionError(seed + " breaks the rule that " + rule);
+            }
+        }
+
+        void drain(int partitions) {
+            for (int i = 0;
+                    logs.stream().limit(partitions).anyMatch(log -> log.nextOffset() < log.records.size());
+                    i++) {
+                check(i < 30_000, "all records arrive");
+                step();
+            }
+        }
+
+        void rebalance(Log log) {
+            whole.onRevoked(List.of(log.name));
+            log.position = log.delivered;
+            whole.onAssigned(List.of(log.name));
+        }
+
+        @Override
+        public long position(TopicPartition partition) {
+            return logs.get(partition.partition()).position;
+        }
+
+        @Override
+        public void seek(TopicPartition partition, long offset) {
+            logs.get(partition.partition()).position = (int) offset;
+        }
+
+        @Override
+        public boolean isPaused(TopicPartition partition) {
+            return logs.get(partition.partition()).paused;
+        }
+
+        @Override
+        public Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions) {
+            lookUps++;
+            return random.nextInt(10) == 0
+                    ? null
+                    : logs.stream().collect(Collectors.toMap(log -> log.name, log -> (long) log.records.size()));
+        }
+    }
+
+    @Test
+    void batches_have_whole_transactions_in_their_order_with_any_backlog() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            World world = new World(seed);
+            IntStream.range(0, seed % 40).forEach(row -> world.logs.get(3).add("a", null));
+            for (int i = 0; i < 60; i++) {
+                world.commitAny();
+                world.logs.get(6).add(null, null);
+                IntStream.range(0, seed % 50).forEach(step -> world.step());
+                if (world.random.nextInt(10) == 0) {
+                    world.rebalance(world.any());
+                }
+            }
+            world.drain(7);
+
+            assertThat(world.torn).as(world.seed).isEmpty();
+        }
+    }
+
+    @Test
+    void all_records_arrive_despite_pauses_rewinds_and_numbers_in_any_order() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            World world = new World(seed);
+            for (int i = 0; i < 60; i++) {
+                Log log = world.any();
+                switch (world.random.nextInt(10)) {
+                    case 0 -> log.paused = !log.paused;
+                    case 1 -> world.number -= 20;
+                    case 2 -> log.add("a", world.random.nextInt(100));
+                    case 3 -> log.add(world.random.nextBoolean() ? "b" : null, "no number");
+                    case 4 -> world.rebalance(log);
+                    case 5 -> {
+                        log.delivered /= 2;
+                        log.position = log.delivered;
+                        world.whole.onSeek(log.name);
+                    }
+                    default -> world.commitAny();
+                }
+                IntStream.range(0, seed % 20).forEach(step -> world.step());
+            }
+            world.logs.forEach(log -> log.paused = false);
+            world.drain(7);
+
+            assertThat(world.whole.heldBytes()).as(world.seed).isZero();
+        }
+    }
+
+    @Test
+    void only_a_transaction_beyond_the_memory_goes_in_parts() {
+        World world = new World(1);
+        world.commit("a", MEMORY_RECORDS - 10);
+        world.commit("a", 10 * MEMORY_RECORDS);
+        Group large = new Group("a", world.number);
+        world.commit("a", MEMORY_RECORDS - 10);
+
+        world.drain(7);
+
+        assertThat(world.torn).containsExactly(large);
+    }
+
+    @Test
+    void a_mirror_does_not_wait_for_the_backlog_of_other_topics() {
+        World world = new World(1);
+        IntStream.range(0, 5_000).forEach(row -> world.logs.get(6).add(null, null));
+        IntStream.range(0, 500).forEach(row -> world.commit("b", 20));
+        world.commit("a", 20);
+
+        world.drain(4);
+
+        assertThat(world.logs).allMatch(log -> log.delivered < 500);
+    }
+
+    @Test
+    void records_without_numbers_cost_no_request() {
+        World world = new World(1);
+        world.logs.forEach(log -> log.add("a", null));
+
+        world.drain(7);
+
+        assertThat(world.lookUps).isZero();
+    }
+}
