@@ -141,6 +141,25 @@ final class Copy implements AutoCloseable {
         }
     }
 
+    /** Delivers the records of all topics in one batch, as the changes of a mirror. */
+    void writeWhole(Worker worker) {
+        worker.topicId = topicId;
+        worker.mirrored = topics.keySet();
+        JdbcSinkTask task = worker.start(
+                sink,
+                topics.keySet().stream()
+                        .map(topic -> new TopicPartition(topic, 0))
+                        .toArray(TopicPartition[]::new));
+        try {
+            task.put(topics.values().stream()
+                    .flatMap(List::stream)
+                    .filter(record -> record.kafkaOffset() >= worker.rewinds.get(new TopicPartition(record.topic(), 0)))
+                    .toList());
+        } finally {
+            task.stop();
+        }
+    }
+
     /** Returns the sink's verdict on the tables that were read. */
     List<String> check() {
         return new JdbcSinkConnector()

@@ -22,6 +22,7 @@ public final class Worker implements SinkTaskContext {
     final Map<TopicPartition, Long> rewinds = new HashMap<>();
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
+    Set<String> mirrored = Set.of();
     long timeoutMs = -1;
 
     /** The id of all topics; null for a worker that knows none. */
@@ -56,6 +57,11 @@ public final class Worker implements SinkTaskContext {
     /** Millrace's worker has this method beside those of the API. */
     public Map<String, String> topicIds(Set<String> topics) {
         return topicId == null ? Map.of() : topics.stream().collect(Collectors.toMap(topic -> topic, topic -> topicId));
+    }
+
+    /** And this one. */
+    public Set<String> requestWholeTransactions() {
+        return mirrored;
     }
 
     @Override

@@ -11,10 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -62,7 +59,7 @@ final class RowStatements {
                 Row first = rows.get(start);
                 TableName table = first.target().table();
                 List<Row> alike = first.action() == Row.Action.UPSERT && dialect.upsertsKeyOnce()
-                        ? lastOfEachKey(rows.subList(start, end))
+                        ? Row.lastOfEachKey(rows.subList(start, end))
                         : rows.subList(start, end);
                 current = new Sent(table, true);
                 if (first.deletesByValues()) {
@@ -157,15 +154,5 @@ final class RowStatements {
             }
             batch.executeBatch();
         }
-    }
-
-    /** The last upsert of a key decides about its row. */
-    private static List<Row> lastOfEachKey(List<Row> rows) {
-        int keys = rows.get(0).target().keys();
-        Map<@Nullable Object, Row> last = new LinkedHashMap<>(2 * rows.size());
-        for (Row row : rows) {
-            last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
-        }
-        return last.size() == rows.size() ? rows : List.copyOf(last.values());
     }
 }

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.TopicIds;
+import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -95,7 +96,8 @@ public final class Sink implements AutoCloseable {
                 host.heldBytesMax(),
                 clockMs);
         this.described = describedTables(config, database, stored);
-        Tables tables = new Tables(database, config.dialect(), config.tableRules(), described);
+        Tables tables = new Tables(
+                database, config.dialect(), config.tableRules(), described, Mirror.requestWholeTransactions(context));
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());

@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.Tables;
+import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.data.Struct;
@@ -30,6 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes batches, each in one transaction with its offsets. A batch with a refused row is halved until the row is found; the
  * records before and after it are written in order. A batch that a foreign key refuses joins the {@link WaitingRows}.
+ *
+ * <p>A batch with a mirror's changes has whole transactions of the source. Its refused row is found without any commit.
  */
 final class SinkWriter implements WaitingWriter {
 
@@ -53,6 +57,9 @@ final class SinkWriter implements WaitingWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SinkWriter.class);
     private static final int MOVED_MAX = 3;
 
+    /** Each search writes the batch many times. One with more refused rows goes in parts. */
+    private static final int SEARCHES_MAX = 10;
+
     private final Database database;
     private final Dialect dialect;
     private final Tables tables;
@@ -61,6 +68,7 @@ final class SinkWriter implements WaitingWriter {
     private final Partitions partitions;
     private final WaitingRows waiting;
     private final BadRecords badRecords;
+    private final NetChanges net;
 
     private boolean tablesChecked;
     private boolean waitingRowsAreStale;
@@ -81,13 +89,14 @@ final class SinkWriter implements WaitingWriter {
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
+        this.net = new NetChanges(new ForeignKeys(database, dialect));
     }
 
     /**
      * Writes records, and returns when all are durable, waiting, or reported as failed.
      *
      * @throws JdbiException when the database failed; some records may have been written
-     * @throws ConnectException in one line, for a record that can't be written; those before it are written
+     * @throws ConnectException in one line, for a record that can't be written; those before it are written, unless they are a mirror's
      */
     void write(Collection<SinkRecord> records) {
         tablesChecked = false;
@@ -127,7 +136,7 @@ final class SinkWriter implements WaitingWriter {
                 if (rows.deletesNothing(record)) {
                     return null;
                 }
-                made.add(rows.make(record));
+                made.add(make(record));
             }
             return made;
         } catch (RowException | ConnectException | JdbiException e) {
@@ -143,7 +152,7 @@ final class SinkWriter implements WaitingWriter {
      */
     BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<Row> changes) {
         Partitions.Move move = partitions.movePast(batches, ends);
-        BooleanSupplier transaction = transactions.start(move::store, changes);
+        BooleanSupplier transaction = transactions.start(move::store, net.of(changes));
         return () -> {
             boolean committed = transaction.getAsBoolean();
             if (committed) {
@@ -172,6 +181,7 @@ final class SinkWriter implements WaitingWriter {
     /** Forgets the known tables. */
     void forget() {
         rows.forget();
+        net.forget();
         waitingRowsAreStale = true;
     }
 
@@ -182,6 +192,7 @@ final class SinkWriter implements WaitingWriter {
 
     private void writeInOrder(List<SinkRecord> records) {
         List<Item> items = new ArrayList<>(records.size());
+        boolean whole = records.stream().anyMatch(tables::isMirrored);
         rows.expect(records);
         for (SinkRecord record : records) {
             try {
@@ -189,18 +200,55 @@ final class SinkWriter implements WaitingWriter {
             } catch (RowException e) {
                 checkTables();
                 growFor(record);
-                if (badRecords.failTheTask()) {
+                if (badRecords.failTheTask() && !whole) {
                     writeHalving(items);
                 }
                 badRecords.setAside(record, e.reason(), e);
                 items.add(new Item(record, null));
             } catch (ConnectException e) {
                 checkTables();
-                writeHalving(items);
+                if (!whole) {
+                    writeHalving(items);
+                }
                 throw e;
             }
         }
-        writeHalving(items);
+        if (!whole || !waiting.isEmpty() || !writeWhole(items)) {
+            writeHalving(items);
+        }
+    }
+
+    /** Returns false if the rows need their own order, or must wait for others. */
+    @SuppressWarnings("ReferenceEquality") // Each item has its own row.
+    private boolean writeWhole(List<Item> items) {
+        Partitions.Move move = partitions.move(items.stream().map(Item::record).toList(), List.of());
+        boolean defers = net.hasDeferrableKeys();
+        for (int search = 0; search < SEARCHES_MAX; search++) {
+            List<Row> changes = net.of(
+                    items.stream().map(Item::row).filter(Objects::nonNull).toList());
+            Refusal refusal = attempt(move::store, changes, defers);
+            if (refusal == null) {
+                move.committed();
+                written += items.size();
+                return true;
+            }
+            checkTables();
+            Map.Entry<Row, Refusal> first = refusal.byForeignKey() ? null : transactions.firstRefused(changes, defers);
+            if (first == null || first.getValue().byForeignKey()) {
+                net.forget();
+                return false;
+            }
+            Row row = first.getKey();
+            if (dialect.isDuplicateKey(first.getValue().failure())) {
+                suspendFor(row, first.getValue());
+                return false;
+            }
+            Item bad =
+                    items.stream().filter(item -> item.row() == row).findFirst().orElseThrow();
+            refuse(bad.record(), row, first.getValue());
+            items.replaceAll(item -> item == bad ? new Item(bad.record(), null) : item);
+        }
+        return false;
     }
 
     private Item item(SinkRecord record) throws RowException {
@@ -208,7 +256,15 @@ final class SinkWriter implements WaitingWriter {
             rows.define(record);
             return new Item(record, null);
         }
-        return new Item(record, rows.deletesNothing(record) ? null : rows.make(record));
+        return new Item(record, rows.deletesNothing(record) ? null : make(record));
+    }
+
+    private Row make(SinkRecord record) throws RowException {
+        Row row = rows.make(record);
+        if (tables.isMirrored(record)) {
+            net.addMirrored(row.target().table());
+        }
+        return row;
     }
 
     /** Checks once per batch whether a failure comes from an outdated table definition. */

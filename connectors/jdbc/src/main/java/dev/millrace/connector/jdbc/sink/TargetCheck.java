@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
@@ -55,7 +56,7 @@ public final class TargetCheck {
                         database,
                         config.dialect(),
                         config.rowRules(),
-                        new Tables(database, config.dialect(), config.tableRules(), own));
+                        new Tables(database, config.dialect(), config.tableRules(), own, Set.of()));
                 described.forEach(table -> lines.addAll(mismatches.of(table)));
             });
         }

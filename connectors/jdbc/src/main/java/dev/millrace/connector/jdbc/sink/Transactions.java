@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -52,11 +53,34 @@ final class Transactions {
      */
     @Nullable
     Refusal write(HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers) {
+        return run(offsets, rows, defers, true);
+    }
+
+    /** Finds the first refused row of a refused transaction by halving, and commits nothing. */
+    Map.@Nullable Entry<Row, Refusal> firstRefused(List<Row> rows, boolean defers) {
+        Map.Entry<Row, Refusal> found = null;
+        int taken = 0;
+        int refused = rows.size() + 1;
+        while (refused - taken > 1) {
+            int count = Math.min(2 * taken + 1, (taken + refused) / 2);
+            Refusal refusal = run(handle -> {}, rows.subList(0, count), defers, false);
+            if (refusal == null) {
+                taken = count;
+            } else {
+                refused = count;
+                found = Map.entry(rows.get(count - 1), refusal);
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Refusal run(
+            HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers, boolean commits) {
         String deferral = defers ? dialect.deferChecks() : null;
         Set<TableName> plain = new HashSet<>(plainTables);
         for (int attempt = 1; ; attempt++) {
             try {
-                start(offsets, rows, deferral, plain).await();
+                start(offsets, rows, deferral, plain, commits).await();
                 plainTables = plain;
                 return null;
             } catch (JdbiException e) {
@@ -86,7 +110,7 @@ final class Transactions {
      * for an outage, since {@link #write} handles all other failures when it meets them again.
      */
     BooleanSupplier start(HandleConsumer<SQLException> offsets, List<Row> rows) {
-        Database.Running running = start(offsets, rows, null, plainTables);
+        Database.Running running = start(offsets, rows, null, plainTables, true);
         return () -> {
             try {
                 running.await();
@@ -106,13 +130,20 @@ final class Transactions {
     }
 
     private Database.Running start(
-            HandleConsumer<SQLException> offsets, List<Row> rows, @Nullable String deferral, Set<TableName> plain) {
+            HandleConsumer<SQLException> offsets,
+            List<Row> rows,
+            @Nullable String deferral,
+            Set<TableName> plain,
+            boolean commits) {
         return database.startTransaction(handle -> {
             offsets.useHandle(handle);
             if (deferral != null) {
                 handle.execute(deferral);
             }
             statements.execute(handle.getConnection(), rows, plain);
+            if (!commits) {
+                handle.getConnection().rollback();
+            }
         });
     }
 

@@ -90,6 +90,9 @@ final class WriteBehind implements AutoCloseable {
         if (isDue()) {
             startGathered();
         }
+        if (runningBytes > host.heldBytesMax()) {
+            awaitRunning(); // A mirror's large transaction leaves no memory for the next one.
+        }
         return true;
     }
 

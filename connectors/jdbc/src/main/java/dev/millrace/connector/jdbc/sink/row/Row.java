@@ -1,9 +1,14 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.sql.TableColumn;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +81,30 @@ public record Row(
     /** Returns the values that identify the row; null when there are none. */
     public @Nullable Key key() {
         return valuesOf(target.identity());
+    }
+
+    /** Returns the last row of each key, in the place of the key's first. The rows have the same key columns. */
+    public static List<Row> lastOfEachKey(List<Row> rows) {
+        int keys = rows.get(0).target().keys();
+        Map<@Nullable Object, Row> last = new LinkedHashMap<>(2 * rows.size());
+        for (Row row : rows) {
+            last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
+        }
+        return last.size() == rows.size() ? rows : List.copyOf(last.values());
+    }
+
+    /** Returns whether the row has a key whose values Java compares by their contents. */
+    public boolean hasPlainKey() {
+        for (int i = 0; i < target.keys(); i++) {
+            Object value = values[i];
+            if (!(value instanceof Number
+                    || value instanceof String
+                    || value instanceof UUID
+                    || value instanceof Temporal)) {
+                return false;
+            }
+        }
+        return target.keys() > 0;
     }
 
     public Row as(Action other) {

@@ -13,6 +13,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -64,14 +65,29 @@ public final class Tables {
     private final Dialect dialect;
     private final Rules rules;
     private final @Nullable DescribedTables described;
+    private final Set<?> mirroredTopics;
     private final Map<TableName, Catalog.Table> existing = new HashMap<>();
 
-    /** @param described null unless the sink works from descriptions */
-    public Tables(Database database, Dialect dialect, Rules rules, @Nullable DescribedTables described) {
+    /**
+     * @param described null unless the sink works from descriptions
+     * @param mirroredTopics see {@link Mirror#requestWholeTransactions}
+     */
+    public Tables(
+            Database database,
+            Dialect dialect,
+            Rules rules,
+            @Nullable DescribedTables described,
+            Set<?> mirroredTopics) {
+        this.mirroredTopics = mirroredTopics;
         this.database = database;
         this.dialect = dialect;
         this.rules = rules;
         this.described = described;
+    }
+
+    /** Returns whether a record's topic has the changes of a mirror. */
+    public boolean isMirrored(SinkRecord record) {
+        return mirroredTopics.contains(record.originalTopic());
     }
 
     /** Returns the table of a record. */

@@ -44,13 +44,13 @@ public final class ForeignKeys {
         this.dialect = dialect;
     }
 
-    void forget() {
+    public void forget() {
         all = null;
         byTable.clear();
     }
 
     /** Returns the keys from and to a table. */
-    List<ForeignKey> of(TableName table) {
+    public List<ForeignKey> of(TableName table) {
         Set<ForeignKey> keys = all == null ? ask(handle -> Catalog.foreignKeys(handle.getConnection(), dialect)) : all;
         all = keys;
         return byTable.computeIfAbsent(table, wanted -> keys.stream()

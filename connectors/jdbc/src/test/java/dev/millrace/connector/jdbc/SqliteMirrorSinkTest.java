@@ -1,0 +1,8 @@
+package dev.millrace.connector.jdbc;
+
+class SqliteMirrorSinkTest extends MirrorSinkSuite {
+
+    SqliteMirrorSinkTest() {
+        super(TestDatabase.SQLITE);
+    }
+}
