@@ -31,12 +31,16 @@ final class TopicKindRules {
 
     private static final String CREATION = TopicCreationRules.PREFIX + "default.";
 
+    /** A sink needs each version of a mirror's rows to write whole transactions. It may lag by this hour. */
+    private static final String MIRROR_COMPACTION_LAG_MS = "3600000";
+
     /** The kind is decided when all readers are known. */
     private record Written(Topics topics, Supplier<TopicKind> kind) {}
 
     private final List<Written> written = new ArrayList<>();
     private final List<Predicate<Topics>> readersOfEachRecord = new ArrayList<>();
     private final Set<String> tablesOfJobs = new HashSet<>();
+    private final List<Topics> mirrored = new ArrayList<>();
     private final Set<String> readAgain = new HashSet<>();
 
     /** @param finite whether the pipeline ends; its results then stay for later runs */
@@ -61,6 +65,10 @@ final class TopicKindRules {
     void addSource(Writer writer, SourceType type, Map<String, String> config) {
         RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
+        boolean hasSeveral = writer.known().size() > 1 || !writer.known().stream().allMatch(Topics::isOne);
+        if (Mirror.isEnabled(config) && hasSeveral) {
+            mirrored.addAll(writer.known());
+        }
     }
 
     /** Adds a reader that appends records, or whose use of keys is not known. */
@@ -120,6 +128,9 @@ final class TopicKindRules {
             Map<String, String> config = new LinkedHashMap<>(topic.config());
             if (TopicKind.isOpenIn(config)) {
                 kindOf(name).ifPresent(kind -> config.putAll(kind.config()));
+                if (mirrored.stream().anyMatch(each -> each.includes(name))) {
+                    config.putIfAbsent(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);
+                }
             } else if (readAgain.contains(name)) {
                 config.putIfAbsent(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
             }
@@ -157,6 +168,9 @@ final class TopicKindRules {
         }
         source.set(CREATION + "partitions", "-1");
         source.set(CREATION + "replication.factor", "-1");
+        if (Mirror.isEnabled(source.config())) {
+            source.set(CREATION + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);
+        }
         type.topicConfig().forEach((name, value) -> source.set(CREATION + name, value));
         if (TopicKind.isOpenIn(ConnectorDefinition.withPrefix(CREATION, source.config()))) {
             kindOf(writer.known()::contains)

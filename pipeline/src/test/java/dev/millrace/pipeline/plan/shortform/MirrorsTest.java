@@ -30,6 +30,7 @@ class MirrorsTest {
                 .containsEntry("mirror.interval.ms", "120000")
                 .containsEntry("poll.interval.ms", "-1")
                 .containsEntry("topic.creation.default.cleanup.policy", "compact")
+                .containsEntry("topic.creation.default.min.compaction.lag.ms", "3600000")
                 .doesNotContainKey("errors.tolerance");
         assertThat(pipeline.connectors().get("job-out")).containsEntry("table.topics", "shop.*");
     }
