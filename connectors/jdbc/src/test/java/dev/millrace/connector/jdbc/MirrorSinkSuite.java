@@ -7,11 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.connect.Mirror;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +27,7 @@ import org.junit.jupiter.api.Test;
 abstract class MirrorSinkSuite {
 
     private final TestDatabase kind;
+    private String sourceUrl;
     private Copy copy;
 
     MirrorSinkSuite(TestDatabase kind) {
@@ -28,7 +36,8 @@ abstract class MirrorSinkSuite {
 
     @BeforeEach
     void connect() {
-        copy = new Copy(kind.newDatabase(), kind.newDatabase());
+        sourceUrl = kind.newDatabase();
+        copy = new Copy(sourceUrl, kind.newDatabase());
     }
 
     @AfterEach
@@ -124,5 +133,100 @@ abstract class MirrorSinkSuite {
 
         assertThat(rows("select * from children")).containsExactly("1 2 7");
         assertThat(rows("select id from parents")).containsExactly("2");
+    }
+
+    /** Gives the source's table other columns and rows, and reads them all. */
+    private void source(String columns, String values) {
+        Copy.execute(
+                copy.from,
+                "drop table if exists t;\ncreate table t (" + columns + ");\ninsert into t values " + values);
+        try (Copy again = new Copy(sourceUrl, copy.sink.get("connection.url"))) {
+            again.read()
+                    .topics
+                    .get("t")
+                    .forEach(row ->
+                            copy.add("t", row.keySchema(), row.key(), row.valueSchema(), row.value(), row.headers()));
+            copy.sink.putAll(again.sink);
+        }
+    }
+
+    @Test
+    void a_retyped_column_is_made_again_and_its_former_values_stay_also_for_a_sink_that_lags() {
+        source("id int primary key, v int not null default 9", "(1, 5)");
+        write();
+        source("id int primary key, v int not null default 9", "(1, 6)");
+        source("id int primary key, v date not null", "(1, '2020-01-06'), (2, '2020-01-07')");
+        source("id int primary key, v int", "(1, 7), (2, null), (3, 8)");
+
+        write();
+        write();
+
+        assertThat(rows("select * from t order by id"))
+                .containsExactly("1 6 2020-01-06 7", "2 null 2020-01-07 null", "3 null null 8");
+        assertThat(rows("select v_old, v_old2, v from t where id = 1")).containsExactly("6 2020-01-06 7");
+    }
+
+    @Test
+    void a_column_whose_new_type_holds_its_values_stays_in_its_place() {
+        source("id int primary key, flag boolean, n int, small bigint", "(1, true, 5, 1)");
+        source("id int primary key, flag int, n varchar(9), small int", "(1, 700, '05', 2)");
+
+        write();
+
+        assertThat(rows("select * from t")).containsExactly("1 700 05 2");
+    }
+
+    @Test
+    void two_columns_swap_their_names() {
+        source("id int primary key, a int not null, b varchar(9)", "(1, 5, 'x'), (2, 6, null)");
+        write();
+        source("id int primary key, b int not null, a varchar(9)", "(1, 5, 'x'), (2, 6, null)");
+
+        write();
+
+        assertThat(rows("select a, b from t order by id")).containsExactly("x 5", "null 6");
+    }
+
+    @Test
+    void a_dropped_column_keeps_its_values_and_gets_no_default_until_it_is_added_again() {
+        source("id int primary key, a int not null, b varchar(9) not null default 'it''s'", "(1, 5, 'x')");
+        write();
+        source("id int primary key", "(1), (2)");
+        write();
+        assertThat(rows("select * from t order by id")).containsExactly("1 5 x", "2 null null");
+
+        source("id int primary key, b varchar(9)", "(1, null), (2, 'y')");
+        write();
+        assertThat(rows("select * from t order by id")).containsExactly("1 5 null", "2 null y");
+    }
+
+    @Test
+    void a_table_without_a_key_gets_an_index_for_many_deletes_and_follows_a_new_type() throws SQLException {
+        source(
+                "v int, page text",
+                IntStream.range(0, 300).mapToObj(i -> "(1, 'p" + i + "')").collect(Collectors.joining(", ")));
+        write();
+        for (SinkRecord row : List.copyOf(copy.topics.get("t"))) {
+            copy.add(
+                    "t",
+                    STRING_SCHEMA,
+                    "made up",
+                    null,
+                    null,
+                    new ConnectHeaders()
+                            .addString(Mirror.KEYLESS, "t")
+                            .add(Mirror.ROW, row.value(), row.valueSchema())
+                            .addInt(Mirror.EQUAL_ROWS, 0));
+        }
+        source("v date, page text", "('2020-01-06', 'p')");
+
+        write();
+
+        assertThat(rows("select v, page from t")).containsExactly("2020-01-06 p");
+        Connection connection = copy.to.getConnection();
+        try (ResultSet index = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, "t", false, true)) {
+            assertThat(index.next()).isTrue();
+            assertThat(index.getString("COLUMN_NAME")).contains("page");
+        }
     }
 }

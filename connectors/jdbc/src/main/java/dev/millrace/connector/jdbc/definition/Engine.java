@@ -239,6 +239,19 @@ public abstract class Engine {
     /** Gives a column another type, which holds all its values. */
     public abstract void widen(Handle handle, TableName table, TableColumn column, String type);
 
+    /** Removes the default of a nullable column. After DROP DEFAULT, MySQL would demand a value. */
+    public void removeDefault(Handle handle, TableName table, TableColumn column) {
+        execute(
+                handle,
+                "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + dialect.quote(column.name())
+                        + " SET DEFAULT NULL");
+    }
+
+    /** Returns the end of the statement for an index that serves {@link Dialect#isSame}, and refuses no value. */
+    public String searchIndex(TableColumn column) {
+        return "(" + indexPart(column) + ")";
+    }
+
     /** Runs a statement in which a question mark is no parameter. */
     public static void execute(Handle handle, String sql) {
         try (Statement statement = handle.getConnection().createStatement()) {

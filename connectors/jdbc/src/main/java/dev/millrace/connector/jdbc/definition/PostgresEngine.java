@@ -437,6 +437,13 @@ final class PostgresEngine extends Engine {
         }
     }
 
+    @Override
+    public String searchIndex(TableColumn column) {
+        return column.type().isTemporal() || column.type().kind() == ColumnType.Kind.WHOLE_NUMBER
+                ? super.searchIndex(column)
+                : "USING hash ((" + dialect.quote(column.name()) + "::text) COLLATE \"C\")";
+    }
+
     private String nameOf(Sequence sequence) {
         return qualified(sequence.schema(), sequence.name());
     }

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.ConnectionException;
@@ -263,6 +264,31 @@ final class SqliteEngine extends Engine {
     /** SQLite alters no column, so the table is made again. CAST would keep only 15 digits of a real number. */
     @Override
     public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        String old = dialect.quote(column.name());
+        String value = dialect.types().existing(type).kind() == ColumnType.Kind.TEXT
+                ? "CASE typeof(" + old + ") WHEN 'real' THEN quote(" + old + ") ELSE " + old + " END"
+                : old;
+        rebuild(handle, table, column, rest -> type + rest, value);
+    }
+
+    @Override
+    public void removeDefault(Handle handle, TableName table, TableColumn column) {
+        String value = Pattern.quote(handle.select(
+                        "SELECT dflt_value FROM pragma_table_info(?) WHERE name = ?", table.table(), column.name())
+                .mapTo(String.class)
+                .findOne()
+                .orElse("NULL"));
+        rebuild(
+                handle,
+                table,
+                column,
+                rest -> column.type().name() + rest.replaceFirst(" DEFAULT (" + value + "|\\(" + value + "\\))", ""),
+                dialect.quote(column.name()));
+    }
+
+    /** @param change takes the table's SQL after the column's type, and returns that after its name */
+    private void rebuild(
+            Handle handle, TableName table, TableColumn column, UnaryOperator<String> change, String value) {
         String name = dialect.quote(table.table());
         String sql = statement(handle, table.table());
         String declared = dialect.quote(column.name()) + " " + column.type().name();
@@ -282,15 +308,12 @@ final class SqliteEngine extends Engine {
                 .map(dialect::quote)
                 .list();
         String old = dialect.quote(column.name());
-        String value = dialect.types().existing(type).kind() == ColumnType.Kind.TEXT
-                ? "CASE typeof(" + old + ") WHEN 'real' THEN quote(" + old + ") ELSE " + old + " END"
-                : old;
         execute(
                 handle,
                 "CREATE TEMP TABLE millrace_rows AS SELECT * FROM " + name + " ORDER BY "
                         + (sql.matches("(?is).*WITHOUT ROWID.{0,9}") ? "1" : "rowid"));
         execute(handle, "DROP TABLE " + name);
-        execute(handle, sql.substring(0, at) + old + " " + type + sql.substring(at + declared.length()));
+        execute(handle, sql.substring(0, at) + old + " " + change.apply(sql.substring(at + declared.length())));
         execute(
                 handle,
                 "INSERT INTO " + name + " (" + String.join(", ", columns) + ") SELECT "

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
@@ -16,10 +17,14 @@ import dev.millrace.rows.connect.TableDescription;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -139,7 +144,7 @@ final class SinkWriter implements WaitingWriter {
                 made.add(make(record));
             }
             return made;
-        } catch (RowException | ConnectException | JdbiException e) {
+        } catch (RowException | AlterationException | ConnectException | JdbiException e) {
             return null;
         } finally {
             rows.expect(List.of());
@@ -190,13 +195,23 @@ final class SinkWriter implements WaitingWriter {
         return transactions.takeFailedTable(failure);
     }
 
+    /** Moves the records that come after an alteration to the end of the list, where they are left unwritten. */
     private void writeInOrder(List<SinkRecord> records) {
         List<Item> items = new ArrayList<>(records.size());
         boolean whole = records.stream().anyMatch(tables::isMirrored);
         rows.expect(records);
+        Map<TopicPartition, Long> alteredFrom = new HashMap<>();
+        Predicate<SinkRecord> isLater = record ->
+                record.originalKafkaOffset() >= alteredFrom.getOrDefault(Progress.partition(record), Long.MAX_VALUE);
+        AlterationException alteration = null;
         for (SinkRecord record : records) {
             try {
-                items.add(item(record));
+                if (alteration == null || !isLater.test(record)) {
+                    items.add(item(record));
+                }
+            } catch (AlterationException e) {
+                alteredFrom.put(Progress.partition(record), record.originalKafkaOffset());
+                alteration = alteration == null ? e : alteration;
             } catch (RowException e) {
                 checkTables();
                 growFor(record);
@@ -213,8 +228,15 @@ final class SinkWriter implements WaitingWriter {
                 throw e;
             }
         }
+        if (alteration != null) {
+            records.sort(Comparator.comparing(isLater::test));
+        }
         if (!whole || !waiting.isEmpty() || !writeWhole(items)) {
             writeHalving(items);
+        }
+        if (alteration != null) {
+            alteration.alter();
+            throw new TablesChangedException();
         }
     }
 

@@ -152,6 +152,10 @@ public final class RowMaker {
                 throw new RowException(
                         "the record deletes a row of table " + target.table() + "; set delete.enabled=true");
             }
+            DescribedTables described = tables.growing();
+            if (described != null) {
+                described.searchIndexes().onDelete(target.table(), target.columns(), values);
+            }
             return new Row(
                     Row.Action.DELETE, new Target(target.definition(), target.columns(), 0), values, null, equalRows);
         }

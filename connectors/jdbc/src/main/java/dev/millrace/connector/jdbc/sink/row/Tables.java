@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink.row;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sink.table.ChangedColumns;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.NewTable;
 import dev.millrace.connector.jdbc.sql.Column;
@@ -12,6 +13,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -172,6 +174,7 @@ public final class Tables {
      *
      * @throws RowException for a field without a column that can't be added
      * @throws ConnectException when the table is missing and may not be created, or lacks the primary key
+     * @throws AlterationException when a mirror's source has given a column another kind of type
      */
     Target target(Shape shape) throws RowException {
         try {
@@ -196,12 +199,44 @@ public final class Tables {
                 evolve(table, missing, shape);
                 return target(shape);
             }
+            if (described != null && separatesKeys() && isMirrored(shape.record())) {
+                followMirror(described.changedColumns(), shape, table, columns);
+            }
             long keys = shape.inputs().stream()
                     .filter(input -> input.column().key())
                     .count();
             return new Target(table, columns, (int) keys);
         } catch (ValueException e) {
             throw new RowException("table " + shape.table() + ": the default of " + e.getMessage());
+        }
+    }
+
+    private void followMirror(ChangedColumns changes, Shape shape, Catalog.Table table, List<TableColumn> columns)
+            throws RowException, ValueException {
+        DefinedTable defined = DescribedTables.definedIn(shape.record());
+        if (defined == null) {
+            return;
+        }
+        Map<String, ColumnDefinition> own = ownColumns(shape.record());
+        for (int i = 0; i < columns.size(); i++) {
+            Column field = shape.inputs().get(i).column();
+            ColumnDefinition definition = defined.columns().get(field.name());
+            Runnable retyping = definition == null || field.key()
+                    ? null
+                    : changes.retyping(table, columns.get(i), field, definition, own.get(field.name()));
+            if (retyping != null) {
+                throw new AlterationException(retyping);
+            }
+        }
+        for (TableColumn column : table.columns().values()) {
+            boolean isLost = !columns.contains(column) && !column.primaryKey() && !column.identity();
+            if (isLost
+                    && column.hasDefault()
+                    && mayGrow(table.name(), column)
+                    && (column.nullable() || allowNull(table.name(), column.name()))) {
+                changes.removeDefault(table.name(), column);
+                existing.remove(shape.table());
+            }
         }
     }
 

@@ -91,7 +91,8 @@ public final class ColumnGrowth {
         });
     }
 
-    private @Nullable MadeColumn made(TableName table, TableColumn column) {
+    @Nullable
+    MadeColumn made(TableName table, TableColumn column) {
         return makers(table).stream()
                 .flatMap(note -> Objects.requireNonNull(note.made()).columns().stream())
                 .filter(made -> made.name().equals(column.name())
@@ -150,6 +151,10 @@ public final class ColumnGrowth {
         forget();
     }
 
+    void onMade(TableName table, MadeColumn column) {
+        notes.own().stream().filter(note -> note.name().equals(table)).forEach(note -> onMade(note, column, List.of()));
+    }
+
     /** Widens a column if that helps. Returns whether the row is to be made again. */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
@@ -205,7 +210,7 @@ public final class ColumnGrowth {
                 && added.get();
     }
 
-    private boolean widen(TableName table, TableColumn column, String type, String ofSource) {
+    boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
         JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
         // The columns of a foreign key must have one type, and their tables grow one after the other.
@@ -242,11 +247,7 @@ public final class ColumnGrowth {
                     name,
                     wider.type().name());
         }
-        notes.own().stream()
-                .filter(note -> note.name().equals(table))
-                .findFirst()
-                .ifPresent(note ->
-                        onMade(note, new MadeColumn(column.name(), wider.type().name(), ofSource), List.of()));
+        onMade(table, new MadeColumn(column.name(), wider.type().name(), ofSource, ""));
         return true;
     }
 }

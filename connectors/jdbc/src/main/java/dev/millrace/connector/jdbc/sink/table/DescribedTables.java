@@ -58,6 +58,7 @@ public final class DescribedTables {
     private final Set<String> topicsBegun;
     private final Completion completion;
     private final ColumnGrowth growth;
+    private final SearchIndexes searchIndexes;
     private final Set<TableName> present = new HashSet<>();
     private final Set<TableName> warned = new HashSet<>();
 
@@ -70,6 +71,7 @@ public final class DescribedTables {
         this.topicsBegun = topicsBegun;
         this.completion = new Completion(statements, notes);
         this.growth = new ColumnGrowth(statements, notes);
+        this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
     public Completion completion() {
@@ -91,8 +93,16 @@ public final class DescribedTables {
         return rules.separatesKeys();
     }
 
+    public ChangedColumns changedColumns() {
+        return new ChangedColumns(statements, growth);
+    }
+
+    public SearchIndexes searchIndexes() {
+        return searchIndexes;
+    }
+
     public KeySeparation separation() {
-        return new KeySeparation(statements, notes, growth);
+        return new KeySeparation(statements, growth);
     }
 
     /** A copy may have become a mirror. The keys of the copy would pass a delete on to rows that have got another parent by now. */
@@ -278,7 +288,7 @@ public final class DescribedTables {
             TableNote.Made made = new TableNote.Made(
                     statements.database().call(handle -> engine.tableId(handle, created.name())),
                     created.columns().values().stream()
-                            .map(column -> madeColumn(column, own))
+                            .map(column -> madeColumn(column, defined, own))
                             .toList(),
                     creation == null ? List.of() : creation.createdTypes());
             notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get(), null));
@@ -317,7 +327,7 @@ public final class DescribedTables {
         Catalog.Table changed = statements.find(table);
         TableColumn added = changed == null ? null : changed.columns().get(column.name());
         if (note != null && added != null) {
-            growth.onMade(note, madeColumn(added, ownColumns(defined)), types);
+            growth.onMade(note, madeColumn(added, defined, ownColumns(defined)), types);
         }
     }
 
@@ -334,10 +344,16 @@ public final class DescribedTables {
                                 == null);
     }
 
-    private static TableNote.MadeColumn madeColumn(TableColumn column, Map<String, ColumnDefinition> own) {
+    private static TableNote.MadeColumn madeColumn(
+            TableColumn column, @Nullable DefinedTable defined, Map<String, ColumnDefinition> own) {
         ColumnDefinition definition = own.get(column.name());
+        ColumnDefinition ofAnyEngine =
+                defined == null ? null : defined.columns().get(column.name());
         return new TableNote.MadeColumn(
-                column.name(), column.type().name(), definition == null ? "" : definition.type());
+                column.name(),
+                column.type().name(),
+                definition == null ? "" : definition.type(),
+                ofAnyEngine == null ? "" : ofAnyEngine.type());
     }
 
     private TableNote.Origin origin(TableName wanted, SinkRecord record, @Nullable DefinedTable defined) {

@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
-import java.util.List;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,12 +19,10 @@ public final class KeySeparation {
     private static final Logger LOG = LoggerFactory.getLogger(KeySeparation.class);
 
     private final Statements statements;
-    private final TableNotes notes;
     private final ColumnGrowth growth;
 
-    KeySeparation(Statements statements, TableNotes notes, ColumnGrowth growth) {
+    KeySeparation(Statements statements, ColumnGrowth growth) {
         this.statements = statements;
-        this.notes = notes;
         this.growth = growth;
     }
 
@@ -34,15 +31,13 @@ public final class KeySeparation {
         String name = statements.engine().dialect().quote(table.name());
         String copy = copyOf(shared.name());
         String type = shared.type().name();
-        notes.own().stream()
-                .filter(note -> note.name().equals(table.name()))
-                .forEach(note -> growth.onMade(note, new TableNote.MadeColumn(keyName, type, ""), List.of()));
+        growth.onMade(table.name(), new TableNote.MadeColumn(keyName, type, "", ""));
         JdbiException refusal = statements.attempt(handle -> {
             if (!table.columns().containsKey(copy)) {
                 Engine.execute(handle, "ALTER TABLE " + name + " ADD COLUMN " + quote(copy) + " " + type);
             }
             Engine.execute(handle, "UPDATE " + name + " SET " + quote(copy) + " = " + quote(shared.name()));
-            Engine.execute(handle, renaming(table.name(), shared.name(), keyName));
+            Engine.execute(handle, statements.renaming(table.name(), shared.name(), keyName));
         });
         if (refusal == null) {
             LOG.warn(
@@ -65,17 +60,12 @@ public final class KeySeparation {
         if (found == null || !found.columns().containsKey(copyOf(column))) {
             return false;
         }
-        statements.database().define(renaming(table, copyOf(column), column));
+        statements.database().define(statements.renaming(table, copyOf(column), column));
         return true;
     }
 
     private static String copyOf(String column) {
         return "millrace_" + Integer.toHexString(column.hashCode());
-    }
-
-    private String renaming(TableName table, String from, String to) {
-        return "ALTER TABLE " + statements.engine().dialect().quote(table) + " RENAME COLUMN " + quote(from) + " TO "
-                + quote(to);
     }
 
     private String quote(String column) {

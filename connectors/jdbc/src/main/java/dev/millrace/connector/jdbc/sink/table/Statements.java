@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
@@ -46,6 +47,12 @@ record Statements(Database database, Engine engine) {
     @Nullable
     JdbiException attempt(String sql) {
         return attempt(handle -> Engine.execute(handle, sql));
+    }
+
+    String renaming(TableName table, String from, String to) {
+        Dialect dialect = engine.dialect();
+        return "ALTER TABLE " + dialect.quote(table) + " RENAME COLUMN " + dialect.quote(from) + " TO "
+                + dialect.quote(to);
     }
 
     /** Returns the first of a column's forms that the database takes; else the last. */

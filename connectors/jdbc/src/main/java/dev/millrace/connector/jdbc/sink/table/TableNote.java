@@ -56,8 +56,9 @@ public record TableNote(
      * A column, as long as it has this type.
      *
      * @param sourceType that of its definition, if the source is of the same engine
+     * @param followed the last known type in its source, of any engine; empty after it has grown
      */
-    public record MadeColumn(String name, String type, String sourceType) {}
+    public record MadeColumn(String name, String type, String sourceType, String followed) {}
 
     /**
      * The work after the load.

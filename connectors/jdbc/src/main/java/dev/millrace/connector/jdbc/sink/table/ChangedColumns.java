@@ -1,0 +1,112 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sink.table.TableNote.MadeColumn;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.util.List;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the changes of a mirror's source that are no growth, in the columns that the sink has made. The mirror sends all rows again
+ * after each, so a new column gets the values of old rows too. No value is dropped, and a task may die after any statement.
+ */
+public final class ChangedColumns {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChangedColumns.class);
+
+    private final Statements statements;
+    private final Engine engine;
+    private final ColumnGrowth growth;
+
+    ChangedColumns(Statements statements, ColumnGrowth growth) {
+        this.statements = statements;
+        this.engine = statements.engine();
+        this.growth = growth;
+    }
+
+    /**
+     * Returns the work that gives a column its source's new kind of type; null if it needs none. Earlier rows don't fit afterwards.
+     *
+     * @param own the definition if its SQL counts
+     */
+    public @Nullable Runnable retyping(
+            Catalog.Table table,
+            TableColumn column,
+            Column field,
+            ColumnDefinition definition,
+            @Nullable ColumnDefinition own) {
+        MadeColumn made = growth.made(table.name(), column);
+        if (made == null || made.followed().equals(definition.type())) {
+            return null;
+        }
+        String declaration = own != null && engine.fragments().isType(own.type())
+                ? own.type()
+                : engine.dialect().types().declaration(field, List.of());
+        ColumnType wanted = engine.dialect().types().existing(declaration);
+        if (made.followed().isEmpty() || isOfKind(column.type(), wanted)) {
+            growth.onMade(table.name(), new MadeColumn(made.name(), made.type(), made.sourceType(), definition.type()));
+            return null;
+        }
+        return () -> {
+            if (!new GrownTypes(engine.dialect()).holds(wanted, column.type())
+                    || !growth.widen(table.name(), column, declaration, own == null ? "" : own.type())) {
+                setAside(table, made, definition);
+            }
+        };
+    }
+
+    private static boolean isOfKind(ColumnType column, ColumnType wanted) {
+        if (column.element() != null && wanted.element() != null) {
+            return isOfKind(column.element(), wanted.element());
+        }
+        return switch (wanted.kind()) {
+            case OTHER, BITS, PADDED_BYTES -> column.name().equalsIgnoreCase(wanted.name());
+            default -> column.kind() == wanted.kind();
+        };
+    }
+
+    /** The sink then misses the column, and adds it. */
+    private void setAside(Catalog.Table table, MadeColumn column, ColumnDefinition definition) {
+        String stem = engine.dialect().tooLong(column.name() + "_old999") == null ? column.name() : "column";
+        String name = stem + "_old";
+        for (int i = 2; Catalog.match(name, table.columns().keySet()) != null; i++) {
+            name = stem + "_old" + i;
+        }
+        rename(table.name(), column, name);
+        LOG.warn(
+                "Column '{}' of table {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",
+                Printable.line(column.name()),
+                table.name(),
+                Printable.line(column.followed()),
+                Printable.line(definition.type()),
+                Printable.line(name));
+    }
+
+    private void rename(TableName table, MadeColumn column, String name) {
+        growth.onMade(table, new MadeColumn(name, column.type(), column.sourceType(), column.followed()));
+        statements
+                .database()
+                .defineAll(handle -> Engine.execute(handle, statements.renaming(table, column.name(), name)));
+    }
+
+    /** Keeps new rows from getting a value that their source never had, in a nullable column that it has lost. */
+    public void removeDefault(TableName table, TableColumn column) {
+        JdbiException refusal = statements.attempt(handle -> engine.removeDefault(handle, table, column));
+        if (refusal != null) {
+            LOG.warn(
+                    "Column '{}' of table {} is not in its source, and new rows get its default; remove that by hand: {}",
+                    Printable.line(column.name()),
+                    table,
+                    statements.database().explain(refusal));
+        }
+    }
+}
