@@ -177,6 +177,16 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_renamed_key_is_renamed() {
+        source("id int primary key, v int", "(1, 5), (2, 6)");
+        source("code int primary key, v int", "(1, 7), (2, 6)");
+
+        write();
+
+        assertThat(rows("select * from t order by code")).containsExactly("1 7", "2 6");
+    }
+
+    @Test
     void two_columns_swap_their_names() {
         source("id int primary key, a int not null, b varchar(9)", "(1, 5, 'x'), (2, 6, null)");
         write();

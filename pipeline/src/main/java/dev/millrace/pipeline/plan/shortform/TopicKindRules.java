@@ -65,7 +65,8 @@ final class TopicKindRules {
     void addSource(Writer writer, SourceType type, Map<String, String> config) {
         RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
-        boolean hasSeveral = writer.known().size() > 1 || !writer.known().stream().allMatch(Topics::isOne);
+        boolean hasSeveral =
+                writer.known().size() > 1 || !writer.known().stream().allMatch(Topics::isOne);
         if (Mirror.isEnabled(config) && hasSeveral) {
             mirrored.addAll(writer.known());
         }

@@ -14,6 +14,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -174,7 +175,7 @@ public final class Tables {
      *
      * @throws RowException for a field without a column that can't be added
      * @throws ConnectException when the table is missing and may not be created, or lacks the primary key
-     * @throws AlterationException when a mirror's source has given a column another kind of type
+     * @throws AlterationException when a mirror's source has renamed its key, or given a column another kind of type
      */
     Target target(Shape shape) throws RowException {
         try {
@@ -182,6 +183,13 @@ public final class Tables {
             Catalog.Table table = found == null ? create(shape) : found;
             if (described != null) {
                 described.onFound(rules.names().of(shape.record()), shape.record(), table);
+            }
+            ChangedColumns changes = described != null && separatesKeys() && isMirrored(shape.record())
+                    ? described.changedColumns()
+                    : null;
+            String key = changes == null ? null : KeyColumn.of(shape.record());
+            if (changes != null && key != null) {
+                require(changes.renamingOfKey(table, key, shape.order()));
             }
             List<Column> missing = new ArrayList<>();
             List<TableColumn> columns = new ArrayList<>();
@@ -199,8 +207,8 @@ public final class Tables {
                 evolve(table, missing, shape);
                 return target(shape);
             }
-            if (described != null && separatesKeys() && isMirrored(shape.record())) {
-                followMirror(described.changedColumns(), shape, table, columns);
+            if (changes != null) {
+                followMirror(changes, shape, table, columns);
             }
             long keys = shape.inputs().stream()
                     .filter(input -> input.column().key())
@@ -208,6 +216,12 @@ public final class Tables {
             return new Target(table, columns, (int) keys);
         } catch (ValueException e) {
             throw new RowException("table " + shape.table() + ": the default of " + e.getMessage());
+        }
+    }
+
+    private static void require(@Nullable Runnable alteration) {
+        if (alteration != null) {
+            throw new AlterationException(alteration);
         }
     }
 
@@ -221,11 +235,8 @@ public final class Tables {
         for (int i = 0; i < columns.size(); i++) {
             Column field = shape.inputs().get(i).column();
             ColumnDefinition definition = defined.columns().get(field.name());
-            Runnable retyping = definition == null || field.key()
-                    ? null
-                    : changes.retyping(table, columns.get(i), field, definition, own.get(field.name()));
-            if (retyping != null) {
-                throw new AlterationException(retyping);
+            if (definition != null && !field.key()) {
+                require(changes.retyping(table, columns.get(i), field, definition, own.get(field.name())));
             }
         }
         for (TableColumn column : table.columns().values()) {

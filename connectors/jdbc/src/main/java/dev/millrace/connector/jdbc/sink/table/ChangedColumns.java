@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.table.ColumnDefinition;
+import java.util.Collection;
 import java.util.List;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,24 @@ public final class ChangedColumns {
                 setAside(table, made, definition);
             }
         };
+    }
+
+    /**
+     * Returns the work that renames a primary key of one column; null if it needs none.
+     *
+     * @param name the column that a row names as its key
+     * @param fields those of that row
+     */
+    public @Nullable Runnable renamingOfKey(Catalog.Table table, String name, Collection<String> fields) {
+        TableColumn key = table.primaryKey().size() == 1
+                ? table.columns().get(table.primaryKey().get(0))
+                : null;
+        boolean isNew =
+                fields.contains(name) && Catalog.match(name, table.columns().keySet()) == null;
+        MadeColumn made = key != null && isNew && Catalog.match(key.name(), fields) == null
+                ? growth.made(table.name(), key)
+                : null;
+        return made == null ? null : () -> rename(table.name(), made, name);
     }
 
     private static boolean isOfKind(ColumnType column, ColumnType wanted) {
