@@ -139,7 +139,8 @@ abstract class MirrorSinkSuite {
     private void source(String columns, String values) {
         Copy.execute(
                 copy.from,
-                "drop table if exists t;\ncreate table t (" + columns + ");\ninsert into t values " + values);
+                "drop table if exists t;\ncreate table t (" + columns + ");\n"
+                        + (values.isEmpty() ? "" : "insert into t values " + values));
         try (Copy again = new Copy(sourceUrl, copy.sink.get("connection.url"))) {
             again.read()
                     .topics
@@ -184,6 +185,17 @@ abstract class MirrorSinkSuite {
         write();
 
         assertThat(rows("select * from t order by code")).containsExactly("1 7", "2 6");
+    }
+
+    @Test
+    void an_empty_table_gets_a_new_column() {
+        source("id int primary key", "");
+        write();
+        source("id int primary key, v int", "");
+
+        write();
+
+        assertThat(rows("select count(v) from t")).containsExactly("0");
     }
 
     @Test

@@ -165,12 +165,16 @@ public final class RowMaker {
         return new Row(record.value() == null ? Row.Action.DELETE : rules.actionOf(record), target, values, null);
     }
 
-    /** Creates a missing table from the {@link TableDescription} in a record, if it has one. */
+    /** Creates a missing table, or the missing columns of an empty one, from the {@link TableDescription} in a record, if it has one. */
     public void define(SinkRecord record) throws RowException {
         try {
             TableDescription definition = TableDescription.of(record);
             if (definition != null) {
-                tables.createIfMissing(shapes.of(withSchemas(record, definition)));
+                Shape shape = shapes.of(withSchemas(record, definition));
+                tables.createIfMissing(shape);
+                if (TableDescription.isAllOf(record)) {
+                    tables.addMissingColumns(shape);
+                }
             }
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());

@@ -258,6 +258,22 @@ public final class Tables {
         }
     }
 
+    /** Adds the columns that an empty source has got, if the sink has made the table. Only a row can be refused. */
+    void addMissingColumns(Shape shape) throws RowException, ValueException {
+        Catalog.Table table = find(shape.table());
+        if (table != null && table.columns().values().stream().anyMatch(column -> mayGrow(table.name(), column))) {
+            List<Column> missing = shape.inputs().stream()
+                    .map(Shape.Input::column)
+                    .filter(column ->
+                            Catalog.match(column.name(), table.columns().keySet()) == null
+                                    && obstacleToAddition(table, column, shape) == null)
+                    .toList();
+            if (!missing.isEmpty()) {
+                evolve(table, missing, shape);
+            }
+        }
+    }
+
     /** Refuses upserts that the database would turn into inserts silently. A view has the keys of its table. */
     void requireUniqueKey(Target target) {
         if (!dialect.upsertsWithoutKey()) {
