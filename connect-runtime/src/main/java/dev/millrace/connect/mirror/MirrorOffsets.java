@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -19,6 +20,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
 
     private static final String DIGEST = "digest";
     private static final String KEY = "key";
+    private static final String OTHER_COLUMNS = "columns";
 
     private final Map<Map<String, ?>, Map<String, ?>> own = new ConcurrentHashMap<>();
     private final Map<Map<String, ?>, Map<String, ?>> uncommitted = new HashMap<>();
@@ -51,13 +53,19 @@ public final class MirrorOffsets implements OffsetStorageReader {
     }
 
     /** Returns the record that carries a topic's offset. */
-    static SourceRecord ofTopic(String topic, String key, String digest) {
-        return new SourceRecord(Map.of(Mirror.PARTITION, topic), Map.of(KEY, key, DIGEST, digest), topic, null, null);
+    static SourceRecord ofTopic(String topic, TableKey key, String digest) {
+        return new SourceRecord(
+                Map.of(Mirror.PARTITION, topic),
+                Map.of(KEY, key.columns(), OTHER_COLUMNS, key.others(), DIGEST, digest),
+                topic,
+                null,
+                null);
     }
 
-    /** Returns the columns of the key that a topic's rows have had; empty text if they are not known. */
-    String key(String topic) {
-        return last(Map.of(Mirror.PARTITION, topic)).get(KEY) instanceof String key ? key : "";
+    /** Returns the key that a topic's rows have had. */
+    TableKey key(String topic) {
+        Map<String, ?> offset = last(Map.of(Mirror.PARTITION, topic));
+        return new TableKey(Objects.toString(offset.get(KEY), ""), Objects.toString(offset.get(OTHER_COLUMNS), ""));
     }
 
     private Map<String, ?> last(Map<String, ?> partition) {

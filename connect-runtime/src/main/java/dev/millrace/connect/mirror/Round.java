@@ -1,8 +1,5 @@
 package dev.millrace.connect.mirror;
 
-import dev.millrace.rows.Printable;
-import dev.millrace.rows.connect.Fields;
-import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.util.LinkedHashMap;
@@ -36,10 +33,11 @@ public final class Round {
         final Snapshot snapshot;
         final Comparison comparison;
         final boolean isNew;
-        final String key;
+        TableKey key;
+        boolean hasRecords;
 
         /** The offset of the topic's records. */
-        final SourceRecord changing;
+        SourceRecord changing;
 
         /** Whether the topic will have the snapshot's rows and no others. */
         boolean isWhole = kind != MirrorSignal.READ_ON;
@@ -50,7 +48,7 @@ public final class Round {
         @Nullable
         SourceRecord done;
 
-        Table(String topic, boolean isNew, String key) {
+        Table(String topic, boolean isNew, TableKey key) {
             this.snapshot = new Snapshot(topic, workspace.scratch());
             this.isNew = isNew;
             this.key = key;
@@ -85,7 +83,16 @@ public final class Round {
 
     /** Takes a row, or the record that stands for an empty table, before and after its conversion. */
     public void add(SourceRecord record, ProducerRecord<byte[], byte[]> row) {
-        Table table = table(row.topic(), record);
+        Table table = table(row.topic());
+        if (!table.hasRecords) {
+            table.hasRecords = true;
+            TableKey key = TableKey.of(record);
+            if (!table.isNew) {
+                table.key.requireSame(key, row.topic());
+            }
+            table.key = key;
+            table.changing = MirrorOffsets.ofTopic(row.topic(), key, "");
+        }
         if (row.value() == null) {
             table.snapshot.noteColumns(row);
             table.definition = row;
@@ -117,7 +124,7 @@ public final class Round {
 
     /** Adds topics, whether they get rows or not. */
     void include(List<String> topics) {
-        topics.forEach(topic -> table(topic, null));
+        topics.forEach(this::table);
     }
 
     /** Returns whether a topic has got all rows so far, and no others. */
@@ -141,39 +148,22 @@ public final class Round {
     }
 
     /** Only one snapshot has rows in memory. */
-    private Table table(String topic, @Nullable SourceRecord row) {
+    private Table table(String topic) {
         if (last != null && last.snapshot.topic().equals(topic)) {
             return last;
         }
         if (last != null) {
             last.snapshot.flush();
         }
-        last = tables.computeIfAbsent(topic, absent -> open(topic, row));
+        last = tables.computeIfAbsent(topic, this::open);
         return last;
     }
 
-    /** With another key, all rows would be deleted, and the targets would then refuse the new ones. */
-    private Table open(String topic, @Nullable SourceRecord first) {
+    private Table open(String topic) {
         boolean isNew = kind == MirrorSignal.READ_ON
                 || (kind == MirrorSignal.READ
                         && workspace.topics().ends(topic).stream().allMatch(end -> end == 0));
-        String before = offsets.key(topic);
-        String key = first == null ? before : keyOf(first);
-        if (!isNew && !before.isEmpty() && !before.equals(key)) {
-            throw new ConnectException(Printable.line("The key of " + topic + " has changed from " + before + " to "
-                    + key + "; restore it, or drop the targets' tables and start again from nothing (--fresh)"));
-        }
-        return new Table(topic, isNew, key);
-    }
-
-    private static String keyOf(SourceRecord row) {
-        String column = KeyColumn.of(row);
-        if (column != null) {
-            return "[" + column + "]";
-        }
-        return row.key() == null
-                ? "none"
-                : Fields.areIn(row.key()) ? Fields.names(row.key()).toString() : "one value";
+        return new Table(topic, isNew, offsets.key(topic));
     }
 
     /** @param read the topics of all tables that the source has, with or without rows */
