@@ -59,6 +59,7 @@
     <h2.version>2.4.240</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
     <mariadb-java-client.version>3.5.9</mariadb-java-client.version>
+    <mysql-binlog.version>0.41.5</mysql-binlog.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <jdbi.version>3.55.0</jdbi.version>
     <!-- The client of a major release works with servers of that release and the next. -->
@@ -404,6 +405,17 @@
         <groupId>org.mariadb.jdbc</groupId>
         <artifactId>mariadb-java-client</artifactId>
         <version>${mariadb-java-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.debezium</groupId>
+        <artifactId>mysql-binlog-connector-java</artifactId>
+        <version>${mysql-binlog.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

@@ -76,6 +76,14 @@ class ArchitectureTest {
             .resideInAPackage("org.postgresql..");
 
     @ArchTest
+    static final ArchRule only_the_binary_log_needs_its_libraries = noClasses()
+            .that()
+            .resideOutsideOfPackage("..source.log.mysql")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.mariadb..", "com.github..");
+
+    @ArchTest
     static final ArchRule a_plugin_sees_the_connect_api_and_its_own_libraries = classes()
             .should()
             .onlyDependOnClassesThat()
@@ -92,6 +100,9 @@ class ArchitectureTest {
                     "org.jdbi..",
                     "org.h2..",
                     "org.postgresql..",
+                    "org.mariadb..",
+                    "com.github.shyiko.mysql.binlog..",
+                    "com.github.luben.zstd",
                     "org.slf4j..",
                     "org.jspecify..");
 }

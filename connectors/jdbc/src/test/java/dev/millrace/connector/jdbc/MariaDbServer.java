@@ -24,7 +24,7 @@ public final class MariaDbServer {
         static final ServerProcess SERVER = GIVEN_PORT == null
                 ? ServerProcess.start(
                         SCHEME, List.of(), List.of(program("mariadbd").orElseThrow(), "--skip-grant-tables"))
-                : new ServerProcess(SCHEME, GIVEN_PORT);
+                : new ServerProcess(SCHEME, GIVEN_PORT, null);
     }
 
     /** Returns the URL of a new, empty database; the user is in it, and needs no password. */
@@ -37,6 +37,10 @@ public final class MariaDbServer {
 
     /** Starts a further server that has accounts and system tables, and returns the URL of its database {@code test}. */
     static String newInstalledServer(String... options) {
+        return installed(options).url("test");
+    }
+
+    static ServerProcess installed(String... options) {
         Assumptions.assumeTrue(
                 program("mariadb-install-db").isPresent() && program("mariadb").isPresent(),
                 "no mariadb-install-db on this machine; Debian has it in mariadb-server");
@@ -46,7 +50,7 @@ public final class MariaDbServer {
                 "--skip-name-resolve");
         List<String> server = new ArrayList<>(List.of(program("mariadbd").orElseThrow(), "--skip-name-resolve"));
         server.addAll(List.of(options));
-        return ServerProcess.start(SCHEME, installer, server).url("test");
+        return ServerProcess.start(SCHEME, installer, server);
     }
 
     private static Optional<String> program(String name) {

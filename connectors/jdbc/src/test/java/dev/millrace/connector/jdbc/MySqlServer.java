@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,20 +17,28 @@ public final class MySqlServer {
     private MySqlServer() {}
 
     private static final class Started {
-        static final ServerProcess SERVER = start(program().orElseThrow().toString());
+        static final ServerProcess SERVER = start();
+    }
 
-        private static ServerProcess start(String mysqld) {
-            return ServerProcess.start(
-                    "mysql",
-                    List.of(mysqld, "--initialize-insecure", "--innodb-flush-method=nosync"),
-                    List.of(mysqld, "--mysqlx=OFF", "--innodb-flush-method=nosync", "--sync-binlog=0"));
-        }
+    /** Starts a further server. */
+    static ServerProcess start(String... options) {
+        String mysqld = assumeProgram();
+        List<String> server =
+                new ArrayList<>(List.of(mysqld, "--mysqlx=OFF", "--innodb-flush-method=nosync", "--sync-binlog=0"));
+        server.addAll(List.of(options));
+        return ServerProcess.start(
+                "mysql", List.of(mysqld, "--initialize-insecure", "--innodb-flush-method=nosync"), server);
     }
 
     /** Returns the URL of a new, empty database; the user is in it, and needs no password. */
     public static String newDatabase() {
-        Assumptions.assumeTrue(program().isPresent(), "no MySQL on this machine; conda-forge has it in mysql-server");
+        assumeProgram();
         return Started.SERVER.newDatabase();
+    }
+
+    private static String assumeProgram() {
+        Assumptions.assumeTrue(program().isPresent(), "no MySQL on this machine; conda-forge has it in mysql-server");
+        return program().orElseThrow().toString();
     }
 
     /** MariaDB installs a link named mysqld beside its own program. */

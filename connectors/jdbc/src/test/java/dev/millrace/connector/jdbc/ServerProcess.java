@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Jdbi;
 
-/** A server of MySQL or MariaDB on loopback, which stops with the JVM. Its user root has no password. */
-record ServerProcess(String scheme, int port) {
+/** A server of MySQL or MariaDB on loopback, which stops with the JVM. Its user root has no password, and a given one no process. */
+record ServerProcess(String scheme, int port, Process process) implements AutoCloseable {
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -43,11 +43,12 @@ record ServerProcess(String scheme, int port) {
                 int status = run(installer, folder).onExit().join().exitValue();
                 assertThat(status).as(log(folder)).isZero();
             }
-            ServerProcess started = new ServerProcess(scheme, FreePorts.next());
+            int port = FreePorts.next();
             List<String> command = new ArrayList<>(server);
-            command.addAll(List.of(
-                    "--port=" + started.port, "--bind-address=127.0.0.1", "--socket=" + folder.resolve("socket")));
+            command.addAll(
+                    List.of("--port=" + port, "--bind-address=127.0.0.1", "--socket=" + folder.resolve("socket")));
             Process process = run(command, folder);
+            ServerProcess started = new ServerProcess(scheme, port, process);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, folder)));
             await().atMost(Duration.ofSeconds(60))
                     .failFast(() -> {
@@ -75,6 +76,24 @@ record ServerProcess(String scheme, int port) {
     String url(String database) {
         return "jdbc:" + scheme + "://127.0.0.1:" + port + "/" + database + "?user=root"
                 + (scheme.equals("mysql") ? "&permitMysqlScheme=true" : "");
+    }
+
+    /** Stops the process until the result is closed. */
+    AutoCloseable pause() throws Exception {
+        signal("STOP");
+        return () -> signal("CONT");
+    }
+
+    private void signal(String name) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
     }
 
     private static Process run(List<String> program, Path folder) throws IOException {

@@ -114,6 +114,24 @@ final class MySqlSourceDialect implements SourceDialect {
         };
     }
 
+    /** Whole numbers come as longs, and times as the server's text. A value that the kind can't hold stays as it is. */
+    @Override
+    public @Nullable Object decoded(@Nullable Object value, ValueKind kind) {
+        if (value instanceof Long number) {
+            return switch (kind) {
+                case BOOLEAN -> LooseValues.bool(number);
+                case INT8 -> number == number.byteValue() ? number.byteValue() : value;
+                case INT16 -> number == number.shortValue() ? number.shortValue() : value;
+                case INT32 -> number == number.intValue() ? number.intValue() : value;
+                default -> value;
+            };
+        }
+        if (value instanceof String text && (kind.isDated() || kind == ValueKind.TIME)) {
+            return kind.isDated() ? dated(text, kind) : LooseValues.time(text);
+        }
+        return value;
+    }
+
     /** Reads {@code 2024-03-01 10:15:30.123456} by position, for speed. Returns the text of a day that does not exist. */
     private static Object dated(String text, ValueKind kind) {
         try {

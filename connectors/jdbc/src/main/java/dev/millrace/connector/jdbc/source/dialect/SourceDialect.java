@@ -69,6 +69,11 @@ public interface SourceDialect {
         return row.wasNull() ? null : value;
     }
 
+    /** Returns a value of the database's log as {@link #read} would. */
+    default @Nullable Object decoded(@Nullable Object value, ValueKind kind) {
+        return value;
+    }
+
     private static @Nullable Object decimal(@Nullable String text) {
         return text == null ? null : LooseValues.decimal(text);
     }

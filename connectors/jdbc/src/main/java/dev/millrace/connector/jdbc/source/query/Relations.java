@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +124,7 @@ public record Relations(Session session, Dialect dialect) {
             parents.addAll(parents(handle.getConnection().getMetaData(), table));
             return Catalog.primaryKey(handle, dialect, table);
         });
-        String sql = (ownRowsOnly ? "ONLY " : "") + dialect.quote(table);
+        String sql = readable((ownRowsOnly ? "ONLY " : "") + dialect.quote(table), declared.values());
         String from = Relation.from(table, sql);
         List<ResultColumn> visible = columns(Projection.VISIBLE, from);
         Set<String> shown = visible.stream().map(ResultColumn::name).collect(Collectors.toSet());
@@ -149,6 +151,19 @@ public record Relations(Session session, Dialect dialect) {
                         .toList();
         Projection all = new Projection(list, visible, surveys ? survey(from, columns, declared) : Map.of());
         return new Relation(table, sql, all.widened(columns), all, primaryKey, enums, parents, rowId(table));
+    }
+
+    /** MariaDB's driver fails on a result with MySQL's VECTOR, so a subquery turns that into bytes. */
+    private String readable(String table, Collection<TableColumn> columns) {
+        Predicate<TableColumn> isVector = column ->
+                dialect instanceof MySqlDialect && column.type().name().startsWith("VECTOR");
+        if (columns.stream().noneMatch(isVector)) {
+            return table;
+        }
+        return columns.stream()
+                .map(column -> (isVector.test(column) ? "CAST(" + sql(column.name()) + " AS BINARY) AS " : "")
+                        + dialect.quote(column.name()))
+                .collect(Collectors.joining(", ", "(SELECT ", " FROM " + table + " " + Relation.ALIAS + ")"));
     }
 
     private Map<String, ResultType> survey(String from, List<ResultColumn> columns, Map<String, TableColumn> declared) {

@@ -40,6 +40,11 @@ public final class RowReader {
     private static final int SHAPES_MAX = 64;
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
 
+    private interface Cells {
+        @Nullable
+        Object get(int index, ResultType type) throws SQLException;
+    }
+
     private record Slot(ResultColumn column, TypeMapping mapping) {}
 
     private record Shape(List<Slot> slots, List<FieldType> types, List<FieldSetter> setters, Schema schema) {}
@@ -121,11 +126,20 @@ public final class RowReader {
 
     /** Reads the current row. */
     public Struct read(ResultSet row) throws SQLException {
+        return read((i, type) -> value(row, i + 1, type), (i, type) -> row.getString(i + 1));
+    }
+
+    /** Reads a row whose values have the forms that {@link SourceDialect#decoded} takes. */
+    public Struct read(@Nullable Object[] row) throws SQLException {
+        return read((i, type) -> dialect.decoded(row[i], type.kind()), (i, type) -> String.valueOf(row[i]));
+    }
+
+    private Struct read(Cells typed, Cells texts) throws SQLException {
         Shape shape = declared;
         @Nullable Object[] values = new Object[shape.slots().size()];
         for (int i = 0; i < values.length; i++) {
             ResultColumn column = shape.slots().get(i).column();
-            Object value = value(row, i + 1, column.type());
+            Object value = typed.get(i, column.type());
             if (!holds(column, value)) {
                 warn(column, null);
                 column = column.holding(value);
@@ -149,7 +163,7 @@ public final class RowReader {
                 }
             }
             if (converted instanceof Inexact) {
-                converted = row.getString(i + 1);
+                converted = texts.get(i, column.type());
                 shape = replace(shape, i, new Slot(column.holding(converted), mapping));
             }
             values[i] = converted;

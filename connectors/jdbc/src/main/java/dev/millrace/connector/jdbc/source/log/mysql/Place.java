@@ -1,0 +1,21 @@
+package dev.millrace.connector.jdbc.source.log.mysql;
+/** An offset in a file of one server's log. */
+record Place(String file, long offset) {
+
+    static final Place NONE = new Place("", 0);
+    static final long FIRST_OFFSET = 4;
+
+    boolean isBefore(Place other) {
+        return file.equals(other.file) ? offset < other.offset : number() < other.number();
+    }
+
+    private long number() {
+        return file.isEmpty() ? -1 : Long.parseLong(file.substring(file.lastIndexOf('.') + 1));
+    }
+
+    /** Returns the place behind an event. One transaction can take a file beyond the 32 bits of an event's offset. */
+    Place behind(Event event) {
+        long distance = (event.end() - offset) & 0xFFFF_FFFFL;
+        return event.end() == 0 || event.type() == Event.FORMAT ? this : new Place(file, offset + distance);
+    }
+}

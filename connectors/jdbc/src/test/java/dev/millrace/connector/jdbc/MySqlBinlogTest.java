@@ -1,0 +1,114 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+class MySqlBinlogTest extends BinlogSuite {
+
+    private static ServerProcess server;
+
+    @BeforeAll
+    static void start() {
+        server = MySqlServer.start("--gtid-mode=ON", "--enforce-gtid-consistency");
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(server).ifPresent(ServerProcess::close);
+    }
+
+    @Override
+    ServerProcess server() {
+        return server;
+    }
+
+    @Override
+    String resetStatement() {
+        return "reset binary logs and gtids";
+    }
+
+    @Override
+    boolean logsCascades() {
+        return !texts("show variables like 'innodb_native_foreign_keys'").isEmpty();
+    }
+
+    @Test
+    void its_own_types_and_hidden_columns_equal_those_of_a_load() throws Exception {
+        assertLogEqualsLoad("""
+                json, key ((cast(c0 as unsigned array))), key ((id + 1)) | '[1, 2]'
+                json, key ((cast(c1 as char(9) array))), key ((concat(id, 'a'))) | '["a"]'
+                json | 'null' | 'true' | '{}' | '[[], {"": false}]' | '[-1, 40000, -70000, 4000000000, 18446744073709551615, -0.0]'
+                json | json_array(repeat('x', 70000), cast(70000 as unsigned), -70000, json_object('😀', repeat('y', 70000), 'b', 1))
+                json | json_array(convert(x'001F7F225C2F080C0A0D09E280A8' using utf8mb4), 1.50, -0.001, 0.00, b'101', x'CAFE')
+                json | json_array(date '1500-01-02', time '-100:02:03.5', timestamp '2024-01-02 03:04:05', cast(repeat('x', 200) as binary))
+                json not null
+                vector(2) | string_to_vector('[1.5, -2]')""");
+    }
+
+    @Test
+    void numbers_in_json_have_the_digits_of_the_server() throws Exception {
+        Random random = new Random(1);
+        assertLogEqualsLoad(IntStream.range(-1074, 1024)
+                .mapToObj(i -> "cast(json_array(%.17e, %.17e, 1e%d) as json)"
+                        .formatted(Math.scalb(1.0, i), random.nextGaussian() * Math.pow(10, i % 25), i % 300))
+                .collect(Collectors.joining(" | ", "json | ", "")));
+    }
+
+    @Test
+    void partial_json_is_untold() throws Exception {
+        sql("alter table t add j json", "insert into t (id, j) values (1, json_array(1, repeat('x', 99)))");
+        BinlogReader reader = begin();
+        sql("set binlog_row_value_options = PARTIAL_JSON", "update t set j = json_set(j, '$[0]', 2)");
+
+        assertThat(reader.read()).containsExactly("untold t");
+    }
+
+    @Test
+    void a_compressed_transaction_resumes_behind_any_row() throws Exception {
+        sql("set binlog_transaction_compression = ON");
+        a_transaction_resumes_behind_any_row();
+    }
+
+    @Test
+    void gtids_may_have_holes_and_tags() throws Exception {
+        BinlogReader reader = begin();
+        UUID origin = UUID.randomUUID();
+        int id = 0;
+        for (String gtid :
+                List.of(origin + ":5", origin + ":blue:70000", origin + ":2", "AUTOMATIC:red", "AUTOMATIC")) {
+            sql("set gtid_next = '" + gtid + "'", "insert into t values (" + ++id + ", 0, 0)");
+            reader = resume(reader);
+            assertThat(reader.read()).containsExactly("t +" + id + ",0,0");
+        }
+    }
+
+    @Test
+    void transactions_that_were_restored_past_the_log_are_missed() throws Exception {
+        Map<String, ?> position = begin().log.position();
+        sql("set global gtid_purged = '+" + UUID.randomUUID() + ":1-9'");
+
+        assertThat(reader(url).resume(position)).isEqualTo("the binary log lacks the last position");
+    }
+
+    @Test
+    void the_log_is_read_with_the_tls_of_the_url() throws Exception {
+        String user = newUser("select, replication slave, replication client on *.*");
+        sql("alter user " + texts("select database()").get(0) + " require ssl");
+        BinlogReader reader = reader(user + "&sslMode=trust").begin();
+        sql("insert into t values (1, 1, 1)");
+
+        assertThat(reader.read()).containsExactly("t +1,1,1");
+    }
+}
