@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.database;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -127,11 +126,6 @@ public final class ConnectionConfig {
 
     long backoffMs() {
         return settings.getLong(BACKOFF_MS);
-    }
-
-    /** Opens a connection that belongs to the caller. */
-    public Connection connect() throws SQLException {
-        return new KeptConnection(this, 0).openConnection();
     }
 
     /** Returns the dialect of the URL. */

@@ -1,8 +1,10 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,9 @@ public final class ChangeLogs {
         if (config.connection.dialect() instanceof PostgresDialect) {
             return new PostgresLog(config.connection, config.name());
         }
-        return null;
+        return config.connection.dialect() instanceof MySqlDialect
+                ? new MySqlLog(config.connection, session, config.name())
+                : null;
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -155,9 +154,11 @@ public record Relations(Session session, Dialect dialect) {
 
     /** MariaDB's driver fails on a result with MySQL's VECTOR, so a subquery turns that into bytes. */
     private String readable(String table, Collection<TableColumn> columns) {
-        Predicate<TableColumn> isVector = column ->
-                dialect instanceof MySqlDialect && column.type().name().startsWith("VECTOR");
-        if (columns.stream().noneMatch(isVector)) {
+        Predicate<TableColumn> isVector = column -> column.type().name().startsWith("VECTOR");
+        if (columns.stream().noneMatch(isVector)
+                || !session.database()
+                        .call(handle -> handle.getConnection().getMetaData().getDatabaseProductName())
+                        .equals("MySQL")) {
             return table;
         }
         return columns.stream()

@@ -9,11 +9,13 @@ import com.github.shyiko.mysql.binlog.network.protocol.command.Command;
 import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogGtidCommand;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.Statement;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
@@ -50,7 +52,7 @@ final class DumpConnection implements AutoCloseable {
     private int checksumBytes;
 
     DumpConnection(ConnectionConfig config) throws SQLException {
-        connection = config.connect();
+        connection = Database.open(config, Map.of());
     }
 
     /** Asks for the transactions that are not among the GTIDs; without these, for the log from a place on. */
@@ -96,7 +98,10 @@ final class DumpConnection implements AutoCloseable {
             CRC32 checksum = new CRC32();
             checksum.update(packet, 1, end - 1);
             if (checksum.getValue() != new Bytes(packet).ahead(end).littleEndian(4)) {
-                throw new SQLRecoverableException("an event has a wrong checksum", "HY000", UNREADABLE);
+                throw new SQLRecoverableException(
+                        "the binary log has a wrong checksum; if that lasts, purge its file, and all tables are read again",
+                        "HY000",
+                        UNREADABLE);
             }
         }
         return event;

@@ -93,7 +93,8 @@ final class EventStream implements AutoCloseable {
             body.skip(body.packed());
         }
         try (InputStream in = new BufferedInputStream(new ZstdInputStream(body.stream()))) {
-            for (byte[] header; (header = in.readNBytes(Event.HEADER_BYTES)).length > 0; ) {
+            byte[] header = new byte[Event.HEADER_BYTES];
+            while (in.readNBytes(header, 0, header.length) > 0) {
                 Event part = Event.of(new Bytes(header));
                 Bytes content = new Bytes(in.readNBytes(part.size() - header.length));
                 put(new Event(

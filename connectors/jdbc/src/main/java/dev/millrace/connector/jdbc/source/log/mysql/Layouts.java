@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Layouts {
 
     /** Bounds the time until a change of the catalog is noticed that was kept out of the log. */
-    private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
+
+    /** The log has a statement a moment before the catalog shows it. */
+    private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String COLUMNS = """
             SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, DATA_TYPE, COLUMN_TYPE, COALESCE(CHARACTER_SET_NAME, ''),
@@ -50,7 +53,9 @@ final class Layouts {
     private Set<TableName> selected = Set.of();
     private @Nullable Cascades cascades;
     private Place readAt = Place.NONE;
-    private long readNanos;
+    private long readNanos = System.nanoTime();
+    private long movedNanos = readNanos;
+    private long forgottenNanos = readNanos;
 
     Layouts(Server server) {
         this.server = server;
@@ -75,7 +80,13 @@ final class Layouts {
     /** Returns the tables of the connection's database, and of those with a selected table. */
     Map<TableName, Layout> present() {
         Place end = server.end();
-        if (!end.equals(readAt) || System.nanoTime() - readNanos > AGE_NANOS_MAX) {
+        long nowNanos = System.nanoTime();
+        movedNanos = end.equals(readAt) ? movedNanos : nowNanos;
+        if (nowNanos - forgottenNanos > AGE_NANOS_MAX) {
+            cascades = null;
+            forgottenNanos = nowNanos;
+        }
+        if (readNanos - movedNanos < COMMIT_NANOS || readNanos - forgottenNanos < 0) {
             Set<String> databases = new HashSet<>(server.list(
                     "SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE COALESCE(SCHEMA_NAME = DATABASE(), TRUE)",
                     (row, context) -> row.getString(1)));
@@ -88,7 +99,7 @@ final class Layouts {
                         .forEach(table -> engines.put(TableName.in(database, table.getKey()), table.getValue()));
             }
             readAt = end;
-            readNanos = System.nanoTime();
+            readNanos = nowNanos;
         }
         return tables;
     }

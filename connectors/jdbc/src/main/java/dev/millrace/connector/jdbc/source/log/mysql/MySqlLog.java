@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.github.shyiko.mysql.binlog.GtidSet;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
@@ -67,8 +68,16 @@ public final class MySqlLog implements ChangeLog {
             }
             createdMs(server.end().file());
         } catch (SQLException | JdbiException e) {
-            if (!Server.isDenied(e)) {
+            SQLException cause = Database.cause(e);
+            if (cause == null
+                    || cause.getErrorCode() <= 0
+                    || cause.getErrorCode() == DumpConnection.UNREADABLE
+                    || config.dialect().isTransient(cause)) {
                 throw e;
+            }
+            if (!Server.isDenied(e)) {
+                throw new NoLogException("the server does not send its binary log (" + config.explain(cause)
+                        + "); connect to it without a proxy");
             }
             throw new NoLogException(
                     "the user may not read the binary log; run GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO "

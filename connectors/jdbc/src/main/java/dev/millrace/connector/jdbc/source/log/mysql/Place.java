@@ -1,4 +1,7 @@
 package dev.millrace.connector.jdbc.source.log.mysql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** An offset in a file of one server's log. */
 record Place(String file, long offset) {
 
@@ -15,7 +18,10 @@ record Place(String file, long offset) {
 
     /** Returns the place behind an event. One transaction can take a file beyond the 32 bits of an event's offset. */
     Place behind(Event event) {
-        long distance = (event.end() - offset) & 0xFFFF_FFFFL;
-        return event.end() == 0 || event.type() == Event.FORMAT ? this : new Place(file, offset + distance);
+        if (event.type() == Event.HEARTBEAT && !event.body().text(UTF_8).contains(file)) {
+            return this;
+        }
+        long next = offset + event.size();
+        return new Place(file, (int) next == (int) event.end() ? next : Math.max(offset, event.end()));
     }
 }

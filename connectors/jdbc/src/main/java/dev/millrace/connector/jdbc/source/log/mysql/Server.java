@@ -11,11 +11,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Server {
 
     private static final Set<Integer> DENIED = Set.of(1044, 1045, 1142, 1227);
+    private static final long XA_COMMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Session session;
     private final Map<String, String> variables;
@@ -106,6 +109,9 @@ final class Server {
     /** Returns the reason, with its remedy, why the settings leave changes out of the log; null if they don't. */
     @Nullable
     String unfitSetting() {
+        if (variables.getOrDefault("version", "").matches("(5\\.[0-6]|10\\.[01])\\..*")) {
+            return "the binary log is read from MySQL 5.7 and MariaDB 10.2 on; upgrade the server";
+        }
         if (!has("log_bin", "ON")) {
             return "the binary log is off; start the server with --log-bin --binlog-format=ROW";
         }
@@ -196,11 +202,22 @@ final class Server {
         if (!isMariaDb()) {
             return new AnonymousCommits(place);
         }
+        // MariaDB's position passes an XA COMMIT just before the tables do. Other prepared transactions may stay for
+        // ever.
+        List<String> prepared = prepared();
+        long startNanos = System.nanoTime();
         return () -> {
+            if (System.nanoTime() - startNanos < XA_COMMIT_NANOS && !Collections.disjoint(prepared, prepared())) {
+                return false;
+            }
             Map<String, String> status = pairs("SHOW STATUS LIKE 'Binlog_snapshot_%'");
             long offset = Long.parseLong(status.getOrDefault("Binlog_snapshot_position", "0"));
             return !new Place(status.getOrDefault("Binlog_snapshot_file", ""), offset).isBefore(place);
         };
+    }
+
+    private List<String> prepared() {
+        return list("XA RECOVER", (row, context) -> row.getString(4));
     }
 
     /**

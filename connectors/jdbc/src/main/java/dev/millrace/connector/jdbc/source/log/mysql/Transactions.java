@@ -181,7 +181,10 @@ final class Transactions {
     private void onFormat(Event event) {
         createdMs = event.timeMs();
         transaction.gtid = null;
-        transaction.untold.addAll(transaction.touched);
+        if (position.row != 0 && !position.read.file().equals(place.file()) && position.read.isBefore(place)) {
+            transaction.hasBegun = true;
+            onUnknownChange("a transaction without an end");
+        }
         end();
     }
 
