@@ -86,14 +86,19 @@ public final class MirrorRecords {
         return record;
     }
 
-    /** Returns a value with its schema, which plain JSON has in a header. A target must get all rows of a column with a new type. */
+    /** Returns a value with its revision and its schema, which plain JSON has in a header. A target must get all rows of a column with a new type. */
     static byte[] content(byte[] value, Headers headers) {
         byte[] schema = SchemaHeader.find(headers, false, value);
-        return schema == null
-                ? value
-                : ByteBuffer.allocate(value.length + schema.length)
-                        .put(value)
-                        .put(schema)
+        Header revision = headers.lastHeader(Mirror.REVISION);
+        return join(join(value, schema), revision == null ? null : revision.value());
+    }
+
+    private static byte[] join(byte[] first, byte @Nullable [] second) {
+        return second == null
+                ? first
+                : ByteBuffer.allocate(first.length + second.length)
+                        .put(first)
+                        .put(second)
                         .array();
     }
 
@@ -122,7 +127,7 @@ public final class MirrorRecords {
     public static boolean hides(Header header, String topic) {
         return header.key().startsWith(OWNER)
                 && switch (header.key()) {
-                    case OWNER, Mirror.ROW, Mirror.TRANSACTION -> true;
+                    case OWNER, Mirror.ROW, Mirror.REVISION, Mirror.TRANSACTION -> true;
                     case Mirror.KEYLESS, Mirror.REPLACES -> !names(header, topic);
                     default -> false;
                 };

@@ -40,6 +40,9 @@ public final class Mirror {
     /** The header of a row whose key has had another row before. */
     public static final String REPLACES = "__mirror.replaces";
 
+    /** The header that makes a row differ from an equal one that was sent before an unfinished change of its table's columns. */
+    public static final String REVISION = "__mirror.revision";
+
     /** The header of a keyless row's tombstone with that row, as a sink has got it. */
     public static final String ROW = "__mirror.row";
 

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.TableDescription;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,8 @@ final class MirroredTable {
     private static final String STATE = "state";
     private static final String IDENTITY = "identity";
     private static final String DEFINITION = "definition";
+    private static final String COLUMNS = "schema";
+    private static final String REVISION = "revision";
 
     final TableName name;
     final TableVersion version;
@@ -52,7 +55,9 @@ final class MirroredTable {
 
     private final UnaryOperator<Schema> described;
     private final String identity;
+    private final String columns;
     private final Header replaces;
+    private long revision;
 
     State state = State.MUTED;
 
@@ -84,6 +89,7 @@ final class MirroredTable {
                                 column.type().precision(),
                                 column.type().scale()))
                         .toList());
+        this.columns = digest(new TableDescription(records.schema(), List.of()).text());
         this.replaces =
                 new ConnectHeaders().addString(Mirror.REPLACES, topic.name()).lastWithName(Mirror.REPLACES);
     }
@@ -117,9 +123,19 @@ final class MirroredTable {
         return obstacle == null;
     }
 
-    /** Takes over from the {@link #offset} of an earlier version or task. */
-    void continueAt(Map<String, ?> offset) {
-        if (!isLogged() || !identity.equals(offset.get(IDENTITY))) {
+    /**
+     * Takes over from the {@link #offset} of an earlier version or task.
+     *
+     * @param wasFollowed false if the table has been missing since
+     */
+    void continueAt(Map<String, ?> offset, boolean wasFollowed) {
+        // A column may get its first type back when only some rows were sent in the second. A target makes it again,
+        // and needs them all.
+        boolean isUnfinished =
+                !columns.equals(offset.get(COLUMNS)) && !State.EQUAL.name().equals(offset.get(STATE));
+        revision = offset.get(REVISION) instanceof Number last ? last.longValue() + (isUnfinished ? 1 : 0) : 0;
+        records.factory().revise(revision);
+        if (!wasFollowed || !isLogged() || !identity.equals(offset.get(IDENTITY))) {
             isReplacement = !offset.isEmpty();
             return;
         }
@@ -134,12 +150,24 @@ final class MirroredTable {
     }
 
     Map<String, ?> offset() {
-        return Map.of(STATE, state.name(), IDENTITY, identity, DEFINITION, digest(version.definition()));
+        return Map.of(
+                STATE,
+                state.name(),
+                IDENTITY,
+                identity,
+                DEFINITION,
+                digest(version.definition()),
+                COLUMNS,
+                columns,
+                REVISION,
+                revision);
     }
 
     /** Returns readers for another thread. */
     RelationRecords newRecords() {
-        return RelationRecords.of(records.planner(), records.topic(), described);
+        RelationRecords other = RelationRecords.of(records.planner(), records.topic(), described);
+        other.factory().revise(revision);
+        return other;
     }
 
     LoggedTable logged() {

@@ -104,8 +104,7 @@ final class MirroredTables {
                     var planner =
                             new ScanPlanner(config, relations.session().dialect(), name, inheritance.relationOf(name));
                     table = new MirroredTable(planner, topic, definitions.of(name, topic.name()), version);
-                    table.continueAt(
-                            stored.contains(topic.name()) ? out.offset(Mirror.tablePartition(topic.name())) : Map.of());
+                    table.continueAt(out.offset(Mirror.tablePartition(topic.name())), stored.contains(topic.name()));
                 }
                 described.put(name.name(), table);
             } catch (JdbiException e) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ final class RecordFactory {
     private final RecordKeys deletedKeys;
     private final @Nullable Supplier<Schema> declared;
     private long count;
+    private @Nullable Header revision;
 
     /**
      * @param declared the schema of rows that fit their columns. If it is set, the first records with another schema, as for the
@@ -39,6 +43,13 @@ final class RecordFactory {
         return topic.name();
     }
 
+    /** Sets the {@link Mirror#REVISION} of later rows; 0 for none. */
+    void revise(long number) {
+        revision = number == 0
+                ? null
+                : new ConnectHeaders().addLong(Mirror.REVISION, number).lastWithName(Mirror.REVISION);
+    }
+
     boolean hasKeys() {
         return !key.isEmpty();
     }
@@ -53,6 +64,9 @@ final class RecordFactory {
                 new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), row.schema(), row);
         keys.addName(record.headers());
         addTableName(record);
+        if (revision != null) {
+            record.headers().add(revision);
+        }
         if (count++ < FIRST_RECORDS && declared != null && !declared.get().equals(row.schema())) {
             record.headers().add(new TableDescription(declared.get(), key).header());
         }

@@ -276,9 +276,6 @@ public final class MySqlLog implements ChangeLog {
     }
 
     @Override
-    public void release(Map<String, ?> stored) {}
-
-    @Override
     public void close() {
         closed.countDown();
         closeStream();
