@@ -1,7 +1,9 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.MirrorRecords;
+import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.json.SchemaHeader;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -17,6 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.HeaderConverter;
+import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,8 @@ public final class Converters {
     private final Class<?> valueClass;
     private final Class<?> headerClass;
 
+    private byte @Nullable [] lastHeaderBytes;
+    private @Nullable SchemaAndValue lastHeaderText;
     private RecordHeaders outgoing = new RecordHeaders();
 
     private final Function<ConnectRecord<?>, Headers> headersOut = this::headersOut;
@@ -156,9 +161,24 @@ public final class Converters {
         ConnectHeaders result = new ConnectHeaders();
         for (var header : record.headers()) {
             if (!SchemaHeader.isNamed(header.key()) && !MirrorRecords.hides(header, record.topic())) {
-                result.add(header.key(), headers.toConnectHeader(record.topic(), header.key(), header.value()));
+                result.add(header.key(), headerIn(record.topic(), header.key(), header.value()));
             }
         }
         return result;
+    }
+
+    /** Each row of a table has the name of its key in a header, and the usual converter tries to parse it as each of its types. */
+    private SchemaAndValue headerIn(String topic, String name, byte @Nullable [] bytes) {
+        if (lastHeaderText != null && Arrays.equals(bytes, lastHeaderBytes)) {
+            return lastHeaderText;
+        }
+        SchemaAndValue read = headers.toConnectHeader(topic, name, bytes);
+        if (headerClass == SimpleHeaderConverter.class
+                && name.equals(KeyColumn.HEADER)
+                && read.value() instanceof String) {
+            lastHeaderBytes = bytes;
+            lastHeaderText = read;
+        }
+        return read;
     }
 }

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -212,6 +213,21 @@ class PostgresBulkTest {
     @CsvSource({"insert, COPY", "upsert, unnest"})
     void values_of_all_types_arrive_as_by_plain_statements(String mode, String statement) {
         assertArriveAsByPlainStatements(KINDS, mode, statement + " null");
+    }
+
+    @Test
+    void upserts_fill_an_empty_table_by_copy_until_a_key_comes_again() {
+        execute(ORDERS);
+        start(worker, "upsert", "batch.size", String.valueOf(ROWS))
+                .put(Stream.of(
+                                orders(0),
+                                orders(ROWS),
+                                records(2 * ROWS, ROWS, offset -> order(offset, offset - 1, "saw", 1)))
+                        .flatMap(List::stream)
+                        .toList());
+
+        assertThat(sink.texts("SELECT sent_by, item, count(*) FROM orders GROUP BY 1, 2 ORDER BY 1, 2"))
+                .containsExactly("COPY axe 299", "COPY saw 1", "unnest axe 300", "unnest saw 299");
     }
 
     @Test

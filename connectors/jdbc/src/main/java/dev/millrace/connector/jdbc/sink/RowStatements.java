@@ -11,7 +11,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -36,6 +38,7 @@ final class RowStatements {
     record Sent(TableName table, boolean inBulk) {}
 
     private final Dialect dialect;
+    private final Map<TableName, Boolean> filling = new HashMap<>();
     private final int batchSize;
     private final DeletesByValues byValues;
     private volatile @Nullable Sent current;
@@ -52,7 +55,8 @@ final class RowStatements {
      * @param plain the tables that get no bulk statements
      */
     void execute(Connection connection, List<Row> rows, Set<TableName> plain) throws SQLException {
-        BulkStatements bulk = rows.size() < BulkStatements.ROWS_MIN ? null : BulkStatements.of(connection, dialect);
+        BulkStatements bulk =
+                rows.size() < BulkStatements.ROWS_MIN ? null : BulkStatements.of(connection, dialect, filling);
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,17 +30,24 @@ public final class BulkStatements {
 
     private final Connection connection;
     private final Dialect dialect;
+    private final Map<TableName, Boolean> filling;
     private final Map<TableName, BulkTable> tables = new HashMap<>();
 
-    private BulkStatements(Connection connection, Dialect dialect) {
+    private BulkStatements(Connection connection, Dialect dialect, Map<TableName, Boolean> filling) {
+        this.filling = filling;
         this.connection = connection;
         this.dialect = dialect;
     }
 
-    /** Returns null for another database or driver. */
-    public static @Nullable BulkStatements of(Connection connection, Dialect dialect) throws SQLException {
+    /**
+     * Returns null for another database or driver.
+     *
+     * @param filling lasts as long as the task: whether a table was empty at its first upserts, and has got only new keys since
+     */
+    public static @Nullable BulkStatements of(Connection connection, Dialect dialect, Map<TableName, Boolean> filling)
+            throws SQLException {
         return dialect instanceof PostgresDialect && hasDriver(connection)
-                ? new BulkStatements(connection, dialect)
+                ? new BulkStatements(connection, dialect, filling)
                 : null;
     }
 
@@ -74,13 +82,44 @@ public final class BulkStatements {
             case INSERT -> copy(table.binaryCopy(target), name + " " + columns, rows);
             case DELETE ->
                 sendArrays("DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")", rows);
-            default ->
-                sendArrays(
-                        "INSERT INTO " + name + " " + columns + " OVERRIDING SYSTEM VALUE " + select(table, target)
-                                + dialect.onConflict(target.keyColumns(), target.otherColumns()),
-                        rows);
+            default -> {
+                String insert =
+                        "INSERT INTO " + name + " " + columns + " OVERRIDING SYSTEM VALUE " + select(table, target);
+                String onConflict = dialect.onConflict(target.keyColumns(), target.otherColumns());
+                if (table.takesCopy(target)
+                        && filling.getOrDefault(target.table(), false)
+                        && copiesNew(table.binaryCopy(target), name + " " + columns, rows)) {
+                    // Fails unless the key is unique, which COPY does not ask.
+                    sendArrays(insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
+                } else {
+                    filling.put(target.table(), !filling.containsKey(target.table()) && isEmpty(name));
+                    sendArrays(insert + onConflict, rows);
+                }
+            }
         }
         return true;
+    }
+
+    private boolean isEmpty(String table) throws SQLException {
+        try (PreparedStatement any = connection.prepareStatement("SELECT 1 FROM " + table + " LIMIT 1")) {
+            return !any.executeQuery().next();
+        }
+    }
+
+    /** COPY takes the server less than half the time of an upsert. Returns false, without any change, if a row meets another. */
+    private boolean copiesNew(@Nullable BinaryCopy binary, String into, List<Row> rows) throws SQLException {
+        Savepoint before = connection.setSavepoint();
+        try {
+            copy(binary, into, rows);
+            connection.releaseSavepoint(before);
+            return true;
+        } catch (SQLException e) {
+            if (!dialect.isOfRecord(e)) {
+                throw e;
+            }
+            connection.rollback(before);
+            return false;
+        }
     }
 
     private void copy(@Nullable BinaryCopy binary, String into, List<Row> rows) throws SQLException {
