@@ -25,6 +25,11 @@ final class PatternSubscription {
     /** A task reads the metadata of 2,000 partitions a second, some 100 KB. */
     private static final int PARTITIONS_PER_MS = 2;
 
+    /** After each look, the consumer checks all its partitions again. With many, it looks less often while none are added. */
+    private static final long MS_PER_ASSIGNED = 25;
+
+    private static final long SETTLED_INTERVAL_MS_MAX = 5_000;
+
     private static final long COUNT_INTERVAL_MS = 300_000;
     private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -32,6 +37,8 @@ final class PatternSubscription {
     private final Pattern topics;
     private final ConsumerRebalanceListener listener;
     private long intervalMs = INTERVAL_MS_MIN;
+    private int assigned;
+    private long assignedAtMs;
     private long nextMs;
     private long nextCountMs;
 
@@ -50,7 +57,12 @@ final class PatternSubscription {
             nextCountMs = nowMs + COUNT_INTERVAL_MS;
             adaptInterval();
         }
-        nextMs = nowMs + intervalMs;
+        if (consumer.assignment().size() != assigned) {
+            assigned = consumer.assignment().size();
+            assignedAtMs = nowMs;
+        }
+        long settledMs = Math.min(Math.min(nowMs - assignedAtMs, SETTLED_INTERVAL_MS_MAX), assigned * MS_PER_ASSIGNED);
+        nextMs = nowMs + Math.max(intervalMs, settledMs);
         try {
             consumer.subscribe(topics, listener);
         } catch (WakeupException e) {

@@ -24,6 +24,11 @@ final class RunWatch {
     /** The time between two lines of progress, and between two checks of the disk. */
     private static final long TICK_MS = 200;
 
+    /** The same after some ticks without any change. */
+    private static final long IDLE_TICK_MS = 1_000;
+
+    private static final int QUIET_TICKS = 10;
+
     /** The time between two reads of the parts' counters in a run that ends by itself. */
     private static final long FINITE_TICK_MS = 20;
 
@@ -73,14 +78,18 @@ final class RunWatch {
 
     void untilStopped() throws InterruptedException {
         boolean topicsChecked = false;
+        Progress last = null;
+        int quietTicks = 0;
         do {
             long nowMs = System.currentTimeMillis();
             Progress progress = look(nowMs);
+            quietTicks = progress.equals(last) ? Math.min(quietTicks + 1, QUIET_TICKS) : 0;
+            last = progress;
             if (!topicsChecked && display.showsWarnings(nowMs)) {
                 topicsChecked = true;
                 warnOfMissingTopics(progress);
             }
-        } while (!stop.await(TICK_MS, TimeUnit.MILLISECONDS));
+        } while (!stop.await(quietTicks == QUIET_TICKS ? IDLE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
     }
 
     private Progress look(long nowMs) {

@@ -37,10 +37,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private static final int CHECK_PAUSE_PER_WORK = 20;
     private static final long CHECK_PAUSE_MS_MAX = 15_000;
     private static final long READING_STEP_MS = 20;
-    private static final long IDLE_WAIT_MS = 200;
+    private static final long IDLE_WAIT_MS = 500;
 
     /** A position without changes is stored so often, and the server can then free its log. */
-    private static final long IDLE_STORE_MS = 5_000;
+    private static final long IDLE_STORE_MS = 10_000;
 
     /** Changes wait so long for a busy worker, or for a pause in the log. */
     private static final long GATHER_MS = 20;
@@ -186,7 +186,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (readings.holdsLog()) {
             outlet.queue().awaitClose(READING_STEP_MS / 4);
         } else {
-            event = log.next(!batches.isEmpty() ? 1 : readings.isActive() ? READING_STEP_MS : IDLE_WAIT_MS);
+            event = log.next(
+                    !batches.isEmpty()
+                            ? 1
+                            : readings.isActive() || !isWhole || !mark.getAsBoolean() ? READING_STEP_MS : IDLE_WAIT_MS);
         }
         if (event != null) {
             take(event, nowMs);

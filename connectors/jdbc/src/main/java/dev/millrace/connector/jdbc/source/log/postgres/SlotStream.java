@@ -23,10 +23,10 @@ final class SlotStream {
     private static final int DATA_HEADER_BYTES = 1 + 3 * Long.BYTES;
     private static final long STATUS_MS = 2_000;
 
-    /** After so many keepalives without a change, they are read in bunches. */
-    private static final int IDLE_KEEPALIVES = 100;
+    /** Without changes, keepalives are read in bunches, with pauses of a hundredth of that time. */
+    private static final int IDLE_PER_PAUSE = 100;
 
-    private static final long IDLE_PAUSE_MS = 25;
+    private static final long PAUSE_MS_MAX = 100;
 
     /** A longer read has waited for the server. */
     private static final long BUFFERED_READ_NS = 50_000;
@@ -59,23 +59,25 @@ final class SlotStream {
 
     private void receive() {
         try {
-            for (long keepalives = 0; ; ) {
+            for (long changeAtNs = System.nanoTime(); ; ) {
                 long startNs = System.nanoTime();
                 byte[] message = copy.readFromCopy();
                 if (message == null) {
                     throw new SQLTransientException("the server has ended the replication");
                 }
-                keepalives = message[0] == 'k' ? keepalives + 1 : 0;
+                boolean isKeepalive = message[0] == 'k';
                 long nowNs = System.nanoTime();
+                changeAtNs = isKeepalive ? changeAtNs : nowNs;
                 while (!add(message)) {
                     sendStatus();
                 }
-                boolean isAsked = keepalives > 0 && message[message.length - 1] != 0;
+                boolean isAsked = isKeepalive && message[message.length - 1] != 0;
                 if (isAsked || nowNs - statusAtNs > TimeUnit.MILLISECONDS.toNanos(STATUS_MS)) {
                     sendStatus();
                 }
-                if ((isAsked || keepalives > IDLE_KEEPALIVES) && nowNs - startNs > BUFFERED_READ_NS) {
-                    TimeUnit.MILLISECONDS.sleep(IDLE_PAUSE_MS);
+                if (nowNs - startNs > BUFFERED_READ_NS) {
+                    TimeUnit.MILLISECONDS.sleep(
+                            Math.min(PAUSE_MS_MAX, TimeUnit.NANOSECONDS.toMillis(nowNs - changeAtNs) / IDLE_PER_PAUSE));
                 }
             }
         } catch (SQLException e) {
