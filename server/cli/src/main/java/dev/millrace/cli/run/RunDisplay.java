@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Shows the progress, the troubles, the warnings and the repeated queries of a run. Not thread-safe. */
 final class RunDisplay {
-    /** A shorter run has its warnings in the summary only. */
+    /** A shorter run that ends by itself has its warnings in the summary only. */
     private static final long WARNINGS_AFTER_MS = 20_000;
 
     private final Console console;
@@ -38,7 +38,7 @@ final class RunDisplay {
         List<Account> accounts = progress.accounts();
         Map<String, Long> written = RunReport.byName(accounts, Account.Kind.SINK, Account::written);
         views.forEach(view -> view.lines(written, nowMs).forEach(console::line));
-        if (showsWarnings(nowMs)) {
+        if (!finite || showsWarnings(nowMs)) {
             accounts.forEach(part -> part.warnings().forEach(warning -> warn(part.name() + ": " + warning)));
         }
         showChanges(progress.troubles());
