@@ -22,4 +22,4 @@ sources:
       transforms.row.delete.tombstone.handling.mode: tombstone
       transforms.row.replace.null.with.default: false
 sinks:
-  search: {url: "${elasticsearch}", table: debezium}
+  search: {url: "${elasticsearch}", from: shop.public.products, table: debezium}

@@ -29,7 +29,7 @@ class PostgresToElasticsearchIT {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
-    /** A moment arrives in UTC, with six digits after the second. */
+    /** A moment arrives in UTC, and only Debezium writes a fraction of zero. */
     private static final String ROWS = """
             SELECT to_jsonb(products)
                 || jsonb_build_object('updated_at', to_char(updated_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'))
@@ -91,9 +91,9 @@ class PostgresToElasticsearchIT {
         execute(shop, terminal.resolve(EXAMPLE + "/shop.sql"));
         node.awaitStart();
         Command pipeline = terminal.start(run);
-        pipeline.awaitResult(() -> assertThat(documents(index)).isNotEmpty().isEqualTo(rows(shop)));
+        pipeline.awaitResult(() -> assertThat(documents(index)).isNotEmpty().isEqualTo(rows(shop, index)));
         execute(shop, terminal.resolve(EXAMPLE + "/changes.sql"));
-        pipeline.awaitResult(() -> assertThat(documents(index)).isEqualTo(rows(shop)));
+        pipeline.awaitResult(() -> assertThat(documents(index)).isEqualTo(rows(shop, index)));
         return pipeline;
     }
 
@@ -119,10 +119,10 @@ class PostgresToElasticsearchIT {
     }
 
     /** Returns PostgreSQL's own JSON of each row, by its key. */
-    private static Map<String, JsonNode> rows(Handle shop) throws IOException {
+    private static Map<String, JsonNode> rows(Handle shop, String index) throws IOException {
         Map<String, JsonNode> rows = new HashMap<>();
         for (String json : shop.select(ROWS).mapTo(String.class).list()) {
-            JsonNode row = JSON.readTree(json);
+            JsonNode row = JSON.readTree(index.equals("debezium") ? json : json.replace(".000000Z", "Z"));
             rows.put(row.get("id").asText(), row);
         }
         return rows;
