@@ -77,7 +77,7 @@ final class Partitions {
 
         void store(Handle handle) throws SQLException {
             if (offsets != null) {
-                marks.forEach((partition, to) -> offsets.move(handle, partition, from.get(partition), to));
+                offsets.move(handle, from::get, marks);
                 offsets.beginWait(handle, beginning);
                 endWait(handle, ending);
             }

@@ -40,10 +40,13 @@ final class RowStatements {
     private final Dialect dialect;
     private final Map<TableName, Boolean> filling = new HashMap<>();
     private final int batchSize;
+    private final Runnable onAnswer;
     private final DeletesByValues byValues;
     private volatile @Nullable Sent current;
 
-    RowStatements(Dialect dialect, int batchSize) {
+    /** @param onAnswer tells a long transaction from a database that hangs */
+    RowStatements(Dialect dialect, int batchSize, Runnable onAnswer) {
+        this.onAnswer = onAnswer;
         this.dialect = dialect;
         this.batchSize = batchSize;
         this.byValues = new DeletesByValues(dialect);
@@ -79,6 +82,7 @@ final class RowStatements {
                     executeAlike(connection, alike);
                 }
                 current = null;
+                onAnswer.run();
                 start = end;
             }
         }

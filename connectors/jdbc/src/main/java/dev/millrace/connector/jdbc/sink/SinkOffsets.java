@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -355,29 +356,49 @@ final class SinkOffsets {
     }
 
     /**
-     * Moves a mark in the transaction of the rows.
+     * Moves marks in the transaction of the rows, in one round trip where the driver counts that. Jdbi would take as long as the rows of a
+     * small transaction.
      *
-     * @param from the last known mark; null for none
+     * @param from the last known marks; null for none
      * @throws MovedException when the table has another one
      */
-    void move(Handle handle, TopicPartition partition, @Nullable Mark from, Mark to) {
-        if (from == null) {
-            insert(handle, partition, to);
-            return;
-        }
-        List<@Nullable Object> values = values(partition, to);
-        values.addAll(List.of(connector, partition.topic(), partition.partition(), from.next()));
-        int moved = handle.execute(
-                dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size())), values.toArray());
-        if (moved != 1) {
-            throw new MovedException(partition);
+    void move(Handle handle, Function<TopicPartition, @Nullable Mark> from, Map<TopicPartition, Mark> to)
+            throws SQLException {
+        List<TopicPartition> batched = new ArrayList<>();
+        String sql = dialect.update(table, columns.subList(0, 4), columns.subList(3, columns.size()));
+        try (PreparedStatement update = handle.getConnection().prepareStatement(sql)) {
+            for (Map.Entry<TopicPartition, Mark> mark : to.entrySet()) {
+                TopicPartition partition = mark.getKey();
+                Mark known = from.apply(partition);
+                if (known == null) {
+                    insert(handle, partition, mark.getValue());
+                    continue;
+                }
+                List<@Nullable Object> values = values(partition, mark.getValue());
+                values.addAll(List.of(connector, partition.topic(), partition.partition(), known.next()));
+                for (int i = 0; i < values.size(); i++) {
+                    update.setObject(i + 1, values.get(i));
+                }
+                if (to.size() > 1 && dialect.countsRowsOfBatches()) {
+                    update.addBatch();
+                    batched.add(partition);
+                } else if (update.executeUpdate() != 1) {
+                    throw new MovedException(partition);
+                }
+            }
+            int[] counts = batched.isEmpty() ? new int[0] : update.executeBatch();
+            for (int i = 0; i < counts.length; i++) {
+                if (counts[i] != 1) {
+                    throw new MovedException(batched.get(i));
+                }
+            }
         }
     }
 
     /** Moves a mark without any rows, unless another task has moved it. The next write then notices that. */
     void replace(TopicPartition partition, Mark from, Mark to) {
         try {
-            database.transaction(handle -> move(handle, partition, from, to));
+            database.transaction(handle -> move(handle, any -> from, Map.of(partition, to)));
         } catch (MovedException e) {
             LOG.debug("mark not replaced: error={}", e.getMessage());
         }

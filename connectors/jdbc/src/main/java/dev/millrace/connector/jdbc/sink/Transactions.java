@@ -41,7 +41,7 @@ final class Transactions {
     Transactions(Database database, Dialect dialect, int batchSize) {
         this.database = database;
         this.dialect = dialect;
-        this.statements = new RowStatements(dialect, batchSize);
+        this.statements = new RowStatements(dialect, batchSize, database::onRows);
     }
 
     /**
