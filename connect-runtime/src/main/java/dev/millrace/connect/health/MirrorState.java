@@ -13,6 +13,9 @@ public final class MirrorState {
     /** Each change of the figures is a record for all workers, so the numbers change less often. */
     private static final long SAMPLE_INTERVAL_MS = 2_000;
 
+    private static final long SAMPLE_INTERVAL_MS_MAX = 10_000;
+    private static final long MS_PER_TABLE = 50;
+
     private @Nullable MirrorFigures last;
     private long nextSampleMs;
     private long logSeenMs = MirrorGauges.NEVER;
@@ -36,7 +39,12 @@ public final class MirrorState {
         MirrorFigures sampled = sample(gauges, topics.get(), nowMs);
         MirrorFigures next = halted ? waiting(sampled, true) : sampled;
         if (last == null || last.halted() != halted || !last.phases().equals(next.phases()) || nowMs >= nextSampleMs) {
-            nextSampleMs = nowMs + SAMPLE_INTERVAL_MS;
+            nextSampleMs = nowMs
+                    + Math.min(
+                            SAMPLE_INTERVAL_MS_MAX,
+                            Math.max(
+                                    SAMPLE_INTERVAL_MS,
+                                    MS_PER_TABLE * next.phases().size()));
             last = next;
         }
         return last;
