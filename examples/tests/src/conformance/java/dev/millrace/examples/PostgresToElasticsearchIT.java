@@ -41,6 +41,7 @@ class PostgresToElasticsearchIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         node = new ElasticsearchNode(folder);
+        node.awaitStart();
     }
 
     @AfterAll
@@ -89,7 +90,6 @@ class PostgresToElasticsearchIT {
 
     private static Command followChanges(Terminal terminal, Handle shop, String run, String index) throws Exception {
         execute(shop, terminal.resolve(EXAMPLE + "/shop.sql"));
-        node.awaitStart();
         Command pipeline = terminal.start(run);
         pipeline.awaitResult(() -> assertThat(documents(index)).isNotEmpty().isEqualTo(rows(shop, index)));
         execute(shop, terminal.resolve(EXAMPLE + "/changes.sql"));
