@@ -69,7 +69,10 @@ public final class WholeTransactions {
     private long batchBytes;
     private long reservedBytes;
     private boolean holding;
-    private boolean mayReadAhead;
+
+    /** Keeps the task from spinning while a group waits for an open transaction. */
+    private int readsAheadLeft;
+
     private long step;
     private long askedStep;
     private @Nullable Ends ends;
@@ -136,7 +139,7 @@ public final class WholeTransactions {
         if (holding) {
             lanes.keySet().stream().filter(input::isPaused).toList().forEach(this::unread);
             while (batchBytes < BATCH_BYTES && releaseNext()) {
-                mayReadAhead = true;
+                readsAheadLeft = 2 * lanes.size();
             }
             if (!hasMore()) {
                 steer();
@@ -301,16 +304,18 @@ public final class WholeTransactions {
     /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
     private void keepFetchesShort() {
         Ends known = ends;
+        if (known == null) {
+            return;
+        }
         Lane parked = lanes.values().stream()
                 .filter(Lane::isParked)
-                .min(Comparator.comparingLong(lane -> lane.bytes))
+                .max(Comparator.comparingLong(lane -> known.of(lane) - lane.parkedAt))
                 .orElse(null);
-        if (mayReadAhead
+        if (readsAheadLeft > 0
                 && parked != null
-                && known != null
                 && lanes.values().stream()
                         .allMatch(lane -> lane.isParked() || known.of(lane) - position(lane) <= POLL_OFFSETS)) {
-            mayReadAhead = false;
+            readsAheadLeft--;
             resume(parked);
         }
     }
