@@ -65,9 +65,7 @@ final class TopicKindRules {
     void addSource(Writer writer, SourceType type, Map<String, String> config) {
         RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
-        boolean hasSeveral =
-                writer.known().size() > 1 || !writer.known().stream().allMatch(Topics::isOne);
-        if (Mirror.isEnabled(config) && hasSeveral) {
+        if (Mirror.isEnabled(config) && config.containsKey("connection.url")) {
             mirrored.addAll(writer.known());
         }
     }
