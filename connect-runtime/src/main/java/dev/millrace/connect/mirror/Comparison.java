@@ -51,6 +51,7 @@ public final class Comparison {
 
     private @Nullable Phase phase = () -> addRows(0);
     private boolean hasForeignRows;
+    private boolean ignoresTopic;
 
     public Comparison(
             Snapshot snapshot,
@@ -90,6 +91,11 @@ public final class Comparison {
         return changedBytes > CHANGED_BYTES_MAX;
     }
 
+    /** Takes the topic as empty, since uncommitted tombstones have deleted its rows. Call it before the first step. */
+    void ignoreTopic() {
+        ignoresTopic = true;
+    }
+
     /** Returns whether further steps are needed. */
     public boolean step() {
         phase = phase == null ? null : phase.step();
@@ -98,6 +104,9 @@ public final class Comparison {
 
     private Phase addRows(int block) {
         if (block == snapshot.blockCount()) {
+            if (ignoresTopic) {
+                return this::compare;
+            }
             return addRecords(new TopicScan(topic, snapshot.topic()));
         }
         long place = place(block, 0);

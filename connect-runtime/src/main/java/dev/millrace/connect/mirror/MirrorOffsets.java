@@ -20,6 +20,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
 
     private static final String DIGEST = "digest";
     private static final String KEY = "key";
+    private static final String KEY_TYPES = "types";
     private static final String OTHER_COLUMNS = "columns";
 
     private final Map<Map<String, ?>, Map<String, ?>> own = new ConcurrentHashMap<>();
@@ -56,7 +57,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
     static SourceRecord ofTopic(String topic, TableKey key, String digest) {
         return new SourceRecord(
                 Map.of(Mirror.PARTITION, topic),
-                Map.of(KEY, key.columns(), OTHER_COLUMNS, key.others(), DIGEST, digest),
+                Map.of(KEY, key.columns(), KEY_TYPES, key.types(), OTHER_COLUMNS, key.others(), DIGEST, digest),
                 topic,
                 null,
                 null);
@@ -65,7 +66,10 @@ public final class MirrorOffsets implements OffsetStorageReader {
     /** Returns the key that a topic's rows have had. */
     TableKey key(String topic) {
         Map<String, ?> offset = last(Map.of(Mirror.PARTITION, topic));
-        return new TableKey(Objects.toString(offset.get(KEY), ""), Objects.toString(offset.get(OTHER_COLUMNS), ""));
+        return new TableKey(
+                Objects.toString(offset.get(KEY), ""),
+                Objects.toString(offset.get(KEY_TYPES), ""),
+                Objects.toString(offset.get(OTHER_COLUMNS), ""));
     }
 
     private Map<String, ?> last(Map<String, ?> partition) {

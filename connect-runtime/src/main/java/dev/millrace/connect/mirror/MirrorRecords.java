@@ -129,6 +129,8 @@ public final class MirrorRecords {
                 && switch (header.key()) {
                     case OWNER, Mirror.ROW, Mirror.REVISION, Mirror.TRANSACTION -> true;
                     case Mirror.KEYLESS, Mirror.REPLACES -> !names(header, topic);
+                    case Mirror.REKEYED ->
+                        header.value() == null || !new String(header.value(), UTF_8).startsWith(topic + "@");
                     default -> false;
                 };
     }

@@ -48,6 +48,9 @@ public final class Round {
         @Nullable
         SourceRecord done;
 
+        @Nullable
+        Rekeying rekeying;
+
         Table(String topic, boolean isNew, TableKey key) {
             this.snapshot = new Snapshot(topic, workspace.scratch());
             this.isNew = isNew;
@@ -87,8 +90,10 @@ public final class Round {
         if (!table.hasRecords) {
             table.hasRecords = true;
             TableKey key = TableKey.of(record);
-            if (!table.isNew) {
-                table.key.requireSame(key, row.topic());
+            if (!table.isNew && kind == MirrorSignal.READ && table.key.isReplacedBy(key)) {
+                // The offset keeps the old key until all its rows are deleted.
+                SourceRecord before = table.changing;
+                table.rekeying = new Rekeying(row, workspace, records, tombstone -> send(before, tombstone));
             }
             table.key = key;
             table.changing = MirrorOffsets.ofTopic(row.topic(), key, "");
@@ -195,6 +200,13 @@ public final class Round {
         }
         if (!table.isNew && offsets.has(table.done)) {
             return false;
+        }
+        if (table.rekeying != null) {
+            if (!table.rekeying.step()) {
+                table.rekeying = null;
+                table.comparison.ignoreTopic();
+            }
+            return true;
         }
         if (!table.isNew && table.comparison.step()) {
             return true;

@@ -1,43 +1,59 @@
 package dev.millrace.connect.mirror;
 
-import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.type.ValueType;
+import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.connect.errors.ConnectException;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
  * The key of a table's rows, as a topic's offset keeps it.
  *
  * @param columns empty if they are not known
+ * @param types the kinds of the columns' types
  * @param others for a key of one column, a hash of the other columns' names; else empty
  */
-record TableKey(String columns, String others) {
+record TableKey(String columns, String types, String others) {
 
     static TableKey of(SourceRecord row) {
         String column = KeyColumn.of(row);
-        if (column == null) {
+        Schema schema = row.keySchema();
+        if (row.key() == null) {
+            return new TableKey("none", "", "");
+        }
+        if (column == null && Fields.areIn(row.key())) {
+            List<Field> fields = row.key() instanceof Struct key ? key.schema().fields() : List.of();
             return new TableKey(
-                    row.key() == null
-                            ? "none"
-                            : Fields.areIn(row.key()) ? Fields.names(row.key()).toString() : "one value",
+                    Fields.names(row.key()).toString(),
+                    fields.stream().map(field -> kindOf(field.schema())).collect(Collectors.joining(" ")),
                     "");
         }
-        List<String> names =
-                row.value() != null && Fields.areIn(row.value()) ? List.copyOf(Fields.names(row.value())) : List.of();
-        int others =
-                names.stream().filter(name -> !name.equals(column)).toList().hashCode();
-        return new TableKey("[" + column + "]", names.contains(column) ? Integer.toHexString(others) : "");
+        List<String> others = new ArrayList<>(
+                row.value() != null && Fields.areIn(row.value()) ? Fields.names(row.value()) : List.of());
+        return new TableKey(
+                column == null ? "one value" : "[" + column + "]",
+                schema == null ? "" : kindOf(schema),
+                others.remove(column) ? Integer.toHexString(others.hashCode()) : "");
     }
 
-    /** Allows a new name for the key's column. With another key, all rows would be deleted, and the targets would refuse the new ones. */
-    void requireSame(TableKey next, String topic) {
-        boolean isRenamed = !others.isEmpty() && others.equals(next.others);
-        if (!columns.isEmpty() && !columns.equals(next.columns) && !isRenamed) {
-            throw new ConnectException(
-                    Printable.line("The key of " + topic + " has changed from " + columns + " to " + next.columns
-                            + "; restore it, or drop the targets' tables and start again from nothing (--fresh)"));
-        }
+    /** A target's column grows from one type of numbers to another. */
+    private static String kindOf(Schema schema) {
+        ValueType type = ConnectTypes.valueType(schema);
+        return switch (type) {
+            case INT8, INT16, INT32, INT64, FLOAT32, FLOAT64, DECIMAL -> "NUMBER";
+            default -> type.name();
+        };
+    }
+
+    /** Returns whether the next key is another one, and not just renamed. */
+    boolean isReplacedBy(TableKey next) {
+        boolean hasSameColumns = columns.equals(next.columns) || (!others.isEmpty() && others.equals(next.others));
+        return !columns.isEmpty() && !(hasSameColumns && types.equals(next.types));
     }
 }

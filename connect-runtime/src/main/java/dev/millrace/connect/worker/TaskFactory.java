@@ -186,7 +186,7 @@ final class TaskFactory implements TaskThread.Parts {
         ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
         SourceTaskSettings settings = SourceTaskSettings.of(owner.task(), task, errors, policy, thread.counters());
         Transformations<SourceRecord> transformations = plugins.transformations(connectorConfig);
-        Converters converters = plugins.converters(connectorConfig);
+        Converters converters = plugins.converters(forConverters(connectorConfig));
         boolean exactlyOnce = config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED;
         TransactionRequests requests = new TransactionRequests();
         SourceOffsets offsets = held(held, new SourceOffsets(config, storage, clients, owner));
@@ -344,6 +344,15 @@ final class TaskFactory implements TaskThread.Parts {
             return topic -> {}; // The broker creates the topic or refuses the records.
         }
         return new TopicCreator(adminFor(owner, held), TopicCreationRules.of(owner.config())::topic, expected, thread);
+    }
+
+    /** Tells the key converter of a mirror that the key may become any other. */
+    private static Map<String, String> forConverters(Map<String, String> connectorConfig) {
+        Map<String, String> settings = new HashMap<>(connectorConfig);
+        if (Mirror.isEnabled(settings)) {
+            settings.put(WorkerConfig.KEY_CONVERTER + "." + Mirror.ENABLE, "true");
+        }
+        return settings;
     }
 
     private Admin adminFor(Clients.Owner owner, List<AutoCloseable> held) {

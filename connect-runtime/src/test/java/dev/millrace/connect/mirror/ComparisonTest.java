@@ -2,8 +2,8 @@ package dev.millrace.connect.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -96,10 +96,20 @@ class ComparisonTest {
     }
 
     @Test
-    void a_table_that_has_lost_its_key_is_refused_before_any_delete() {
+    void a_table_with_another_key_is_deleted_with_a_mark_and_sent_again() {
         round("1=bolt");
-        assertThatThrownBy(() -> round("bolt")).hasMessageContaining("The key of t has changed");
-        assertThat(topic.log).hasSize(1);
+        assertThat(round("bolt")).startsWith("-1").endsWith("bolt");
+        assertThat(topic.log)
+                .filteredOn(record -> record.value() == null)
+                .allMatch(record -> record.headers().lastHeader(Mirror.REKEYED) != null);
+        assertThat(round("bolt", "nut")).containsExactly("nut");
+    }
+
+    @Test
+    void an_empty_table_with_another_key_gets_that_mark_too() {
+        round("bolt");
+        round();
+        assertThat(round("1=bolt")).startsWith("-#1").endsWith("1=bolt");
     }
 
     @Test

@@ -139,6 +139,21 @@ class MirrorIT {
     }
 
     @Test
+    void a_table_that_gets_a_key_is_made_again() throws IOException {
+        try (var terminal = new Terminal(folder)) {
+            String copy = "bin/millrace copy shop.db copy.db --mirror";
+            execute("shop", "CREATE TABLE t (id INTEGER); INSERT INTO t VALUES (1), (1)");
+            terminal.run(copy);
+            execute("shop", "DROP TABLE t; CREATE TABLE t (id INTEGER PRIMARY KEY); INSERT INTO t VALUES (1)");
+
+            assertThat(terminal.run(copy)).contains("its source has another key");
+
+            assertThat(rows("copy", "t", "SELECT * FROM %s")).hasSize(1);
+            assertThat(rows("copy", "t_old", "SELECT * FROM %s")).hasSize(2);
+        }
+    }
+
+    @Test
     void a_field_that_leaves_an_export_becomes_null_and_another_filter_removes_rows() throws IOException {
         try (var terminal = new Terminal(folder)) {
             String copy = "bin/millrace copy items.jsonl copy.db --key id --mirror --where ";

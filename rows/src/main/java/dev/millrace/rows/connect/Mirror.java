@@ -43,6 +43,9 @@ public final class Mirror {
     /** The header that makes a row differ from an equal one that was sent before an unfinished change of its table's columns. */
     public static final String REVISION = "__mirror.revision";
 
+    /** The header of the tombstones for all rows of a table that has got another key, with TOPIC@NUMBER for that change. All rows follow. */
+    public static final String REKEYED = "__mirror.rekeyed";
+
     /** The header of a keyless row's tombstone with that row, as a sink has got it. */
     public static final String ROW = "__mirror.row";
 

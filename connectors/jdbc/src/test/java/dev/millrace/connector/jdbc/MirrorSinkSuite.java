@@ -198,6 +198,37 @@ abstract class MirrorSinkSuite {
         assertThat(rows("select count(v) from t")).containsExactly("0");
     }
 
+    private void rekey() {
+        source("id int primary key, v int", "(1, 5), (2, 6)");
+        for (int id : List.of(1, 2)) {
+            copy.add("t", INT32_SCHEMA, id, null, null, new ConnectHeaders().addString(Mirror.REKEYED, "t@2"));
+        }
+        source("id int, v int primary key", "(1, 5), (1, 7)");
+    }
+
+    @Test
+    void a_table_with_another_key_is_made_again_beside_the_former_one() {
+        rekey();
+
+        write();
+
+        assertThat(rows("select * from t order by v")).containsExactly("1 5", "1 7");
+        assertThat(rows("select * from t_old order by v")).containsExactly("1 5", "2 6");
+    }
+
+    @Test
+    void a_prepared_table_refuses_another_key_before_any_delete() {
+        target("create table t (id int primary key)");
+        rekey();
+
+        assertThatThrownBy(this::write).hasMessageContaining("empty the table, and give it that key");
+        assertThat(rows("select * from t order by v")).containsExactly("1 5", "2 6");
+
+        target("drop table t;\ncreate table t (id int, v int primary key)");
+        write();
+        assertThat(rows("select * from t order by v")).containsExactly("1 5", "1 7");
+    }
+
     @Test
     void two_columns_swap_their_names() {
         source("id int primary key, a int not null, b varchar(9)", "(1, 5, 'x'), (2, 6, null)");

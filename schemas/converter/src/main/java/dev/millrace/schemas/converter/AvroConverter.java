@@ -1,6 +1,7 @@
 package dev.millrace.schemas.converter;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.schemas.client.BadRecordException;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -66,7 +67,9 @@ public final class AvroConverter implements Converter, Versioned {
         AvroConverterConfig config = new AvroConverterConfig(settings);
         schemas = new TopicSchemas(config, registries.apply(config), isKey);
         writers = new TopicWriters(
-                new Registration(schemas, clockMs), config.mapping(), config.getBoolean(RegistryConfig.AUTO_REGISTER));
+                new Registration(schemas, clockMs, isKey && Mirror.isEnabled(settings)),
+                config.mapping(),
+                config.getBoolean(RegistryConfig.AUTO_REGISTER));
         readers = new WireReader<>(schemas, new PayloadReaders(schemas, config.mapping())::of);
     }
 

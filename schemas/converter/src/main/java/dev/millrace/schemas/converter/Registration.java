@@ -9,6 +9,7 @@ import dev.millrace.schemas.converter.write.Conflicts;
 import dev.millrace.schemas.converter.write.Widening;
 import java.util.function.LongSupplier;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaNormalization;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,9 +34,11 @@ final class Registration {
 
     private final TopicSchemas schemas;
     private final LongSupplier clockMs;
+    private final boolean isKeyOfMirror;
     private final TopicCache<Schema, Refusal> refusals = new TopicCache<>((topic, own) -> new Refusal());
 
-    Registration(TopicSchemas schemas, LongSupplier clockMs) {
+    Registration(TopicSchemas schemas, LongSupplier clockMs, boolean isKeyOfMirror) {
+        this.isKeyOfMirror = isKeyOfMirror;
         this.schemas = schemas;
         this.clockMs = clockMs;
     }
@@ -75,6 +78,11 @@ final class Registration {
             Schema tried = latest;
             latest = schemas.latestSchema(topic, own);
             if (latest.equals(tried) || attempts == ATTEMPTS_MAX) {
+                if (isKeyOfMirror) {
+                    // The mirror deletes all former keys. Readers find a schema by its id, in any subject.
+                    return schemas.forWriting(
+                            topic + "." + Long.toHexString(SchemaNormalization.parsingFingerprint64(own)), own);
+                }
                 throw new RegistryRefusedException(
                         "Topic " + topic + ": subject " + subject + " refuses the schema, since "
                                 + Conflicts.describe(own, widening.schema(), latest)

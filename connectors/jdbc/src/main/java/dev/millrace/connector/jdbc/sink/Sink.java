@@ -154,6 +154,7 @@ public final class Sink implements AutoCloseable {
 
     public void open(Collection<TopicPartition> assigned) {
         behind.release(assigned);
+        writer.onOpened();
         endIdleTransactions();
         Map<String, String> topicIds = offsets == null ? Map.of() : TopicIds.of(assigned, context);
         Set<String> topics = topicsOfFirst(assigned);

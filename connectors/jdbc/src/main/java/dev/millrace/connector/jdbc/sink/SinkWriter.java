@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.RekeyedTables;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
@@ -74,6 +75,7 @@ final class SinkWriter implements WaitingWriter {
     private final WaitingRows waiting;
     private final BadRecords badRecords;
     private final NetChanges net;
+    private final RekeyedTables rekeyed;
 
     private boolean tablesChecked;
     private boolean waitingRowsAreStale;
@@ -94,6 +96,7 @@ final class SinkWriter implements WaitingWriter {
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
+        this.rekeyed = new RekeyedTables(tables);
         this.net = new NetChanges(new ForeignKeys(database, dialect));
     }
 
@@ -138,7 +141,7 @@ final class SinkWriter implements WaitingWriter {
         rows.expect(records);
         try {
             for (SinkRecord record : records) {
-                if (rows.deletesNothing(record)) {
+                if (rekeyed.absorbs(record) || rows.deletesNothing(record)) {
                     return null;
                 }
                 made.add(make(record));
@@ -181,6 +184,10 @@ final class SinkWriter implements WaitingWriter {
         } catch (SinkOffsets.MovedException e) {
             partitions.reload();
         }
+    }
+
+    void onOpened() {
+        rekeyed.forget();
     }
 
     /** Forgets the known tables. */
@@ -278,7 +285,7 @@ final class SinkWriter implements WaitingWriter {
             rows.define(record);
             return new Item(record, null);
         }
-        return new Item(record, rows.deletesNothing(record) ? null : make(record));
+        return new Item(record, rekeyed.absorbs(record) || rows.deletesNothing(record) ? null : make(record));
     }
 
     private Row make(SinkRecord record) throws RowException {

@@ -95,11 +95,8 @@ public final class ChangedColumns {
 
     /** The sink then misses the column, and adds it. */
     private void setAside(Catalog.Table table, MadeColumn column, ColumnDefinition definition) {
-        String stem = engine.dialect().tooLong(column.name() + "_old999") == null ? column.name() : "column";
-        String name = stem + "_old";
-        for (int i = 2; Catalog.match(name, table.columns().keySet()) != null; i++) {
-            name = stem + "_old" + i;
-        }
+        String name = statements.oldName(
+                column.name(), taken -> Catalog.match(taken, table.columns().keySet()) != null);
         rename(table.name(), column, name);
         LOG.warn(
                 "Column '{}' of table {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",

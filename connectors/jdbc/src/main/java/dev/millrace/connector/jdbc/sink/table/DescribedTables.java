@@ -117,6 +117,42 @@ public final class DescribedTables {
         }
     }
 
+    /** Renames a table that the sink has created for a topic, so that the next row creates another. Returns whether it is such a table. */
+    public boolean setAside(TableName table, String topic) {
+        growth.forget();
+        TableNote note = growth.maker(table);
+        if (note == null
+                || note.prepared()
+                || !notes.own().contains(note)
+                || !note.origin().topic().equals(topic)) {
+            return false;
+        }
+        // A task that dies now must not take the table for one that the user has dropped.
+        notes.put(note.with(false, null));
+        String quoted = engine.dialect().quote(table);
+        if (!statements.hasRows(table) && statements.attempt("DROP TABLE " + quoted) == null) {
+            LOG.warn(
+                    "The empty table {} is made again, because its source has another key; give it your grants and indexes again.",
+                    table);
+            return true;
+        }
+        String schema =
+                table.parts().size() > 1 ? table.parts().get(table.parts().size() - 2) : null;
+        String name = statements.oldName(table.table(), taken -> statements.find(TableName.in(schema, taken)) != null);
+        TableName renamed = TableName.in(engine.dialect().schemasAreCatalogs() ? schema : null, name);
+        statements
+                .database()
+                .defineAll(handle -> Engine.execute(
+                        handle,
+                        "ALTER TABLE " + quoted + " RENAME TO "
+                                + engine.dialect().quote(renamed)));
+        LOG.warn(
+                "Table {} is made again, because its source has another key. The former one is {}: move your views, grants and own rows from it, and drop it.",
+                table,
+                Printable.line(name));
+        return true;
+    }
+
     public EmptiedTables emptied() {
         return new EmptiedTables(statements, notes, rules.setting());
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,16 @@ record Statements(Database database, Engine engine) {
     @Nullable
     JdbiException attempt(String sql) {
         return attempt(handle -> Engine.execute(handle, sql));
+    }
+
+    /** Returns a free name for a table or column that is set aside. */
+    String oldName(String name, Predicate<String> isTaken) {
+        String stem = (engine.dialect().tooLong(name + "_old999") == null ? name : "millrace") + "_old";
+        String free = stem;
+        for (int i = 2; isTaken.test(free); i++) {
+            free = stem + i;
+        }
+        return free;
     }
 
     String renaming(TableName table, String from, String to) {

@@ -1,0 +1,57 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.HeaderText;
+import dev.millrace.rows.connect.Mirror;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+
+/** Clears the way for a table with another key, at the tombstones with {@link Mirror#REKEYED}. They delete nothing themselves. */
+public final class RekeyedTables {
+
+    private final Tables tables;
+
+    /** The changes that are done. Another partition's tombstones must leave the new table alone. */
+    private final Set<String> done = new HashSet<>();
+
+    public RekeyedTables(Tables tables) {
+        this.tables = tables;
+    }
+
+    /** Call it when topics may be read again from their beginning. */
+    public void forget() {
+        done.clear();
+    }
+
+    /**
+     * Returns whether a record is such a tombstone.
+     *
+     * @throws AlterationException at the first one of a change, since earlier records may still fill the table
+     */
+    public boolean absorbs(SinkRecord record) throws RowException {
+        String change = HeaderText.of(record, Mirror.REKEYED);
+        if (change != null && !done.contains(change)) {
+            TableName name = tables.of(record);
+            throw new AlterationException(() -> {
+                clear(name, record);
+                done.add(change);
+            });
+        }
+        return change != null;
+    }
+
+    private void clear(TableName name, SinkRecord record) {
+        Catalog.Table table = tables.find(name);
+        DescribedTables described = tables.separatesKeys() && tables.isMirrored(record) ? tables.growing() : null;
+        if (table != null
+                && !(described != null && described.setAside(table.name(), record.originalTopic()))
+                && !tables.isEmpty(record)) {
+            throw new ConnectException("the source of table " + table.name()
+                    + " has another key, and sends all rows again; empty the table, and give it that key");
+        }
+    }
+}
