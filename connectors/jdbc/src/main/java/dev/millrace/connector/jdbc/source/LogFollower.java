@@ -120,6 +120,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             throw new NoLogException((e.getMessage() + " " + log.furtherNeeds(selection.names())).strip());
         }
         tables.refresh();
+        requireFollowable();
         Map<String, String> settings = Map.of("digest", MirroredTable.digest(config.shapingSettings()));
         String loss = stored.isEmpty() ? null : log.resume();
         if (loss != null) {
@@ -146,7 +147,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         setMark();
     }
 
-    private void follow() throws SQLException {
+    private void requireFollowable() {
         for (MirroredTable table : tables.all()) {
             if (!table.isLogged()) {
                 requireComparisons("table " + table.name + " is not in the log (" + table.obstacle + ")");
@@ -154,6 +155,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 requireComparisons("table " + table.name + " was replaced, or has another key");
             }
         }
+    }
+
+    private void follow() throws SQLException {
         tables.follow();
         status.show(tables.all(), readings);
     }
@@ -288,6 +292,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 send(List.of(readings.cancel(0)));
             }
             clearSetbacks();
+            requireFollowable();
             follow();
         }
     }

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -93,15 +94,22 @@ final class LogMirror {
         queue.awaitWorker();
     }
 
-    /** A slot that nobody reads would fill the database's disk. */
+    /** A slot that nobody reads would fill the database's disk. A mirror that starts again from nothing may have one too. */
     private void forgetPosition() {
-        Map<String, Object> position = offsets.offset(Mirror.LOG);
-        if (position != null && !position.isEmpty()) {
-            try {
-                ChangeLogs.release(config, position);
-            } catch (ConnectException e) {
+        Map<String, Object> position = Objects.requireNonNullElse(offsets.offset(Mirror.LOG), Map.of());
+        if (position.isEmpty() && config.wantsLog()) {
+            return;
+        }
+        try {
+            ChangeLogs.release(config, position);
+        } catch (ConnectException e) {
+            if (position.isEmpty()) {
+                LOG.debug("slots not searched: error={}", e.getMessage());
+            } else {
                 LOG.warn("{}", e.getMessage());
             }
+        }
+        if (!position.isEmpty()) {
             queue.put(List.of(MirrorSignal.STORE.toRecord(List.of(), Mirror.LOG, Map.of())));
         }
     }
