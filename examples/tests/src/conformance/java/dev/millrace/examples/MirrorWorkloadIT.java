@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,10 @@ class MirrorWorkloadIT {
     }
 
     @Test
+    @EnabledIfSystemProperty(
+            named = "millrace.workload.seconds",
+            matches = ".+",
+            disabledReason = "the standby's short run has the same steps")
     void postgres_15_stays_mirrored() throws Throwable {
         run(new PostgresSource(terminal, PostgresSource.RELEASE_15), 1, () -> {});
     }
