@@ -13,35 +13,44 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Struct;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 
 /** A database with the table {@code t}, on a server with a binary log and with accounts. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BinlogFixture {
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     String url;
     Handle writer;
 
-    abstract ServerProcess server();
+    ServerProcess server;
+
+    @AfterAll
+    void stop() {
+        Optional.ofNullable(server).ifPresent(ServerProcess::close);
+    }
 
     @BeforeEach
     void createDatabase() {
-        url = server().newDatabase();
+        url = server.newDatabase();
         writer = connect(url);
         sql("alter database character set utf8mb4", "create table t (id int primary key, a int, b int)");
     }
 
     @AfterEach
     void closeAll() throws Exception {
-        for (AutoCloseable each : opened) {
-            each.close();
+        while (!opened.isEmpty()) {
+            opened.remove(0).close();
         }
     }
 

@@ -259,7 +259,7 @@ abstract class BinlogSuite extends BinlogFixture {
                 "create table other (t int comment 'select', foreign key (t) references t (id))",
                 "create view other_view as select * from t",
                 "insert into t values (1, 2, 3)");
-        connect(server().newDatabase())
+        connect(server.newDatabase())
                 .createScript("create table t (id int); truncate t; drop table t")
                 .execute();
 
@@ -376,6 +376,25 @@ abstract class BinlogSuite extends BinlogFixture {
     }
 
     @Test
+    void a_restart_is_resumed_and_a_crash_only_if_commits_are_synced() throws Exception {
+        Map<String, ?> position = lastPosition();
+        sql("flush binary logs", "insert into t values (1, 1, 1)");
+        closeAll();
+        server = server.restart(false);
+        BinlogReader reader = reader(url);
+        assertThat(reader.resume(position)).isNull();
+        assertThat(reader.read()).containsExactly("t +1,1,1");
+
+        closeAll();
+        server = server.restart(true);
+        assertThat(reader(url).resume(reader.log.position())).contains("has crashed");
+        writer = connect(url);
+        global("sync_binlog", "1");
+        sql("delete from t");
+        assertThat(resume(reader).read()).containsExactly("t -1");
+    }
+
+    @Test
     void a_purged_log_is_not_resumed() throws Exception {
         Map<String, ?> position = lastPosition();
         sql("insert into t values (1, 1, 1)", "flush binary logs");
@@ -410,7 +429,7 @@ abstract class BinlogSuite extends BinlogFixture {
     @Test
     void a_silent_connection_is_noticed() throws Exception {
         BinlogReader reader = reader(url + "&socketTimeout=2000").begin();
-        closing(server().pause());
+        closing(server.pause());
 
         await().untilAsserted(() ->
                 assertThatThrownBy(() -> reader.log.next(100)).isInstanceOf(SQLRecoverableException.class));

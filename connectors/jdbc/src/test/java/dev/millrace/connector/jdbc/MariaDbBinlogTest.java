@@ -6,34 +6,19 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.source.log.NoLogException;
 import java.util.Map;
-import java.util.Optional;
 import org.jdbi.v3.core.Handle;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class MariaDbBinlogTest extends BinlogSuite {
 
-    private static ServerProcess server;
-
     @BeforeAll
-    static void start() {
+    void start() {
         server = MariaDbServer.installed("--log-bin=changes", "--binlog-format=ROW");
-    }
-
-    @AfterAll
-    static void stop() {
-        Optional.ofNullable(server).ifPresent(ServerProcess::close);
-    }
-
-    @Override
-    ServerProcess server() {
-        return server;
     }
 
     @Override
@@ -134,12 +119,21 @@ class MariaDbBinlogTest extends BinlogSuite {
         assertThat(reader(replica).resume(reader.log.position())).contains("lacks transactions");
     }
 
-    @ParameterizedTest
-    @CsvSource({"--skip-log-slave-updates, with --log-slave-updates", "--binlog-do-db=x, without --binlog-do-db"})
-    void a_server_that_leaves_changes_out_has_no_log(String option, String remedy) {
-        assertThatThrownBy(reader(replica(option))::begin)
+    @Test
+    void a_replica_that_does_not_log_its_updates_has_no_log() {
+        assertThatThrownBy(reader(replica("--skip-log-slave-updates"))::begin)
                 .isInstanceOf(NoLogException.class)
-                .hasMessageContaining(remedy);
+                .hasMessageContaining("with --log-slave-updates");
+    }
+
+    @Test
+    void a_filtered_log_is_not_used() {
+        ServerProcess filtered =
+                closing(MariaDbServer.installed("--log-bin=changes", "--binlog-format=ROW", "--binlog-do-db=test"));
+
+        assertThatThrownBy(reader(filtered.url("test"))::begin)
+                .isInstanceOf(NoLogException.class)
+                .hasMessageContaining("without --binlog-do-db");
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class MariaDbServer {
         static final ServerProcess SERVER = GIVEN_PORT == null
                 ? ServerProcess.start(
                         SCHEME, List.of(), List.of(program("mariadbd").orElseThrow(), "--skip-grant-tables"))
-                : new ServerProcess(SCHEME, GIVEN_PORT, null);
+                : new ServerProcess(SCHEME, GIVEN_PORT, null, null);
     }
 
     /** Returns the URL of a new, empty database; the user is in it, and needs no password. */

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,21 +15,9 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class MySqlBinlogTest extends BinlogSuite {
 
-    private static ServerProcess server;
-
     @BeforeAll
-    static void start() {
+    void start() {
         server = MySqlServer.start("--gtid-mode=ON", "--enforce-gtid-consistency");
-    }
-
-    @AfterAll
-    static void stop() {
-        Optional.ofNullable(server).ifPresent(ServerProcess::close);
-    }
-
-    @Override
-    ServerProcess server() {
-        return server;
     }
 
     @Override
@@ -61,9 +47,9 @@ class MySqlBinlogTest extends BinlogSuite {
     void numbers_in_json_have_the_digits_of_the_server() throws Exception {
         Random random = new Random(1);
         assertLogEqualsLoad(IntStream.range(-1074, 1024)
-                .mapToObj(i -> "cast(json_array(%.17e, %.17e, 1e%d) as json)"
+                .mapToObj(i -> "%s, %s, 1e%d"
                         .formatted(Math.scalb(1.0, i), random.nextGaussian() * Math.pow(10, i % 25), i % 300))
-                .collect(Collectors.joining(" | ", "json | ", "")));
+                .collect(Collectors.joining(", ", "json | '[", "]'")));
     }
 
     @Test
@@ -95,7 +81,7 @@ class MySqlBinlogTest extends BinlogSuite {
     }
 
     @Test
-    void transactions_that_were_restored_past_the_log_are_missed() throws Exception {
+    void transactions_that_were_restored_past_the_log_are_noticed() throws Exception {
         Map<String, ?> position = begin().log.position();
         sql("set global gtid_purged = '+" + UUID.randomUUID() + ":1-9'");
 

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,22 +13,10 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class MySqlBinlogWithoutGtidsTest extends BinlogSuite {
 
-    private static ServerProcess server;
-
     @BeforeAll
-    static void start() {
+    void start() {
         server = MySqlServer.start(
                 "--gtid-mode=OFF", "--enforce-gtid-consistency=OFF", "--loose-innodb-native-foreign-keys");
-    }
-
-    @AfterAll
-    static void stop() {
-        Optional.ofNullable(server).ifPresent(ServerProcess::close);
-    }
-
-    @Override
-    ServerProcess server() {
-        return server;
     }
 
     @Override

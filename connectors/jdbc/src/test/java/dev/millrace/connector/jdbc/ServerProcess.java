@@ -13,13 +13,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Jdbi;
 
 /** A server of MySQL or MariaDB on loopback, which stops with the JVM. Its user root has no password, and a given one no process. */
-record ServerProcess(String scheme, int port, Process process) implements AutoCloseable {
+record ServerProcess(String scheme, int port, Process process, Callable<ServerProcess> again) implements AutoCloseable {
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -47,22 +48,38 @@ record ServerProcess(String scheme, int port, Process process) implements AutoCl
             List<String> command = new ArrayList<>(server);
             command.addAll(
                     List.of("--port=" + port, "--bind-address=127.0.0.1", "--socket=" + folder.resolve("socket")));
-            Process process = run(command, folder);
-            ServerProcess started = new ServerProcess(scheme, port, process);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, folder)));
-            await().atMost(Duration.ofSeconds(60))
-                    .failFast(() -> {
-                        assertThat(process.isAlive()).as(log(folder)).isTrue();
-                    })
-                    .ignoreException(ConnectionException.class)
-                    .until(() -> {
-                        Jdbi.open(started.url("")).close();
-                        return true;
-                    });
-            return started;
+            return start(scheme, port, command, folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static ServerProcess start(String scheme, int port, List<String> command, Path folder) throws IOException {
+        Process process = run(command, folder);
+
+        Thread hook = new Thread(() -> stop(process, folder));
+        Runtime.getRuntime().addShutdownHook(hook);
+        ServerProcess started = new ServerProcess(scheme, port, process, () -> {
+            Runtime.getRuntime().removeShutdownHook(hook);
+            return start(scheme, port, command, folder);
+        });
+        await().atMost(Duration.ofSeconds(60))
+                .failFast(() -> {
+                    assertThat(process.isAlive()).as(log(folder)).isTrue();
+                })
+                .ignoreException(ConnectionException.class)
+                .until(() -> {
+                    Jdbi.open(started.url("")).close();
+                    return true;
+                });
+        return started;
+    }
+
+    /** Ends the server, and returns a new one on its folder and port. */
+    ServerProcess restart(boolean crashes) throws Exception {
+        signal(crashes ? "KILL" : "TERM");
+        process.waitFor();
+        return again.call();
     }
 
     /** Returns the URL of a new, empty database. */

@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.source.log.mysql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Set;
 
 /**
@@ -13,6 +15,7 @@ record Event(long timeMs, int type, long serverId, int size, long end, int flags
     static final int HEADER_BYTES = 19;
 
     static final int QUERY = 2;
+    static final int STOP = 3;
     static final int ROTATE = 4;
     static final int FORMAT = 15;
     static final int XID = 16;
@@ -28,7 +31,7 @@ record Event(long timeMs, int type, long serverId, int size, long end, int flags
 
     /** The context of statements, comments, and the server's own bookkeeping. */
     private static final Set<Integer> WITHOUT_CHANGES =
-            Set.of(3, 5, 9, 11, 13, 14, FORMAT, 17, HEARTBEAT, 28, 29, 35, 36, 37, 160, 161, 163, 164);
+            Set.of(STOP, 5, 9, 11, 13, 14, FORMAT, 17, HEARTBEAT, 28, 29, 35, 36, 37, 160, 161, 163, 164);
 
     static Event of(Bytes in) {
         return new Event(
@@ -43,6 +46,11 @@ record Event(long timeMs, int type, long serverId, int size, long end, int flags
 
     boolean changesNothing() {
         return WITHOUT_CHANGES.contains(type) || (flags & 0x80) != 0;
+    }
+
+    /** Returns the place that a rotation leads to. */
+    Place nextPlace() {
+        return new Place(body.ahead(8).text(UTF_8), body.ahead(0).littleEndian(8));
     }
 
     boolean usesTemporaryTable() {

@@ -20,8 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +35,7 @@ public final class MySqlLog implements ChangeLog {
     private final ConnectionConfig config;
     private final Session session;
     private final String name;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean isClosed;
     private Map<String, ?> stored = Map.of();
     private @Nullable Layouts layouts;
     private @Nullable Reading reading;
@@ -108,6 +106,12 @@ public final class MySqlLog implements ChangeLog {
             return gap;
         }
         try {
+            if (isSame
+                    && !server().syncsCommits()
+                    && position.createdMs <= server().startedMs()
+                    && hasCrashedBehind(position.read)) {
+                return "the server has crashed, and its sync_binlog or innodb_flush_log_at_trx_commit is not 1";
+            }
             start(isSame ? position : placed(position, server().end()));
             return null;
         } catch (SQLException e) {
@@ -132,6 +136,32 @@ public final class MySqlLog implements ChangeLog {
         return position.gtids == null && position.start >= 1L << 32
                 ? "the binary log " + file + " is too large to resume in"
                 : null;
+    }
+
+    /** A file ends with a stop or a rotation, unless the server has crashed. A rotation without a time announces each file. */
+    private boolean hasCrashedBehind(Place place) throws SQLException {
+        String last = server().end().file();
+        try (DumpConnection dump = new DumpConnection(config)) {
+            dump.request(server(), place, null);
+            boolean hasEnded = true;
+            while (true) {
+                requireOpen();
+                Event event = dump.read();
+                if (event.type() != Event.ROTATE || event.timeMs() != 0) {
+                    hasEnded |= event.type() == Event.STOP || event.type() == Event.ROTATE;
+                } else if (!hasEnded || event.nextPlace().file().equals(last)) {
+                    return !hasEnded;
+                } else {
+                    hasEnded = false;
+                }
+            }
+        }
+    }
+
+    private void requireOpen() throws SQLException {
+        if (isClosed) {
+            throw new SQLRecoverableException("the binary log is closed");
+        }
     }
 
     private @Nullable String gapAfterFailover(Position position) {
@@ -175,9 +205,8 @@ public final class MySqlLog implements ChangeLog {
     private void waitUntil(BooleanSupplier condition) throws SQLException {
         try {
             while (!condition.getAsBoolean()) {
-                if (closed.await(COMMIT_POLL_MS, TimeUnit.MILLISECONDS)) {
-                    throw new SQLRecoverableException("the binary log is closed");
-                }
+                requireOpen();
+                Thread.sleep(COMMIT_POLL_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -208,7 +237,7 @@ public final class MySqlLog implements ChangeLog {
         closeStream();
         EventStream events = new EventStream(new DumpConnection(config), name);
         stream = events;
-        if (closed.getCount() == 0) {
+        if (isClosed) {
             closeStream();
         }
         events.start(
@@ -277,7 +306,7 @@ public final class MySqlLog implements ChangeLog {
 
     @Override
     public void close() {
-        closed.countDown();
+        isClosed = true;
         closeStream();
     }
 

@@ -39,7 +39,7 @@ final class Server {
         variables = pairs("""
                 SHOW GLOBAL VARIABLES WHERE Variable_name IN ('version', 'log_bin', 'binlog_format', 'binlog_row_image',
                   'binlog_row_value_options', 'binlog_storage_engine', 'gtid_mode', 'gtid_domain_id', 'log_slave_updates',
-                  'log_replica_updates', 'wsrep_on', 'lower_case_table_names')""");
+                  'log_replica_updates', 'wsrep_on', 'lower_case_table_names', 'sync_binlog', 'innodb_flush_log_at_trx_commit')""");
         identity = text(identityQuery());
     }
 
@@ -73,6 +73,17 @@ final class Server {
 
     boolean logsReplicatedChanges() {
         return has("log_slave_updates", "ON") || has("log_replica_updates", "ON");
+    }
+
+    /** Returns whether the log and the tables agree after a crash. */
+    boolean syncsCommits() {
+        return has("sync_binlog", "1") && has("innodb_flush_log_at_trx_commit", "1");
+    }
+
+    /** Returns a time shortly after the server's start, by its own clock. */
+    long startedMs() {
+        long uptimeSeconds = counter("Uptime");
+        return session.now().minusSeconds(uptimeSeconds - 1).toEpochMilli();
     }
 
     /** Returns a name in the form in which this server compares it. */

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source.log.mysql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.github.shyiko.mysql.binlog.GtidSet;
@@ -139,7 +138,9 @@ final class Transactions {
         Bytes body = event.body();
         place = place.behind(event);
         switch (event.type()) {
-            case Event.ROTATE -> onRotate(new Place(body.ahead(8).text(UTF_8), body.littleEndian(8)));
+            case Event.ROTATE -> onRotate(event.nextPlace());
+            // The position stays before it, so that the next reader sees that the server has not crashed.
+            case Event.STOP -> {}
             case Event.FORMAT -> onFormat(event);
             case Event.GTID, Event.ANONYMOUS_GTID -> {
                 GtidEventData data =
