@@ -70,6 +70,8 @@ class ArchitectureTest {
             .that()
             .doNotHaveSimpleName("CopyStream")
             .and()
+            .doNotHaveSimpleName("PostgresSourceDialect")
+            .and()
             .resideOutsideOfPackage("..source.log.postgres")
             .should()
             .dependOnClassesThat()

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.io.StringReader;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.assertj.core.api.SoftAssertions;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
@@ -207,25 +209,33 @@ class PostgresLogTest extends SourceFixture {
     @Test
     void logged_and_looked_up_values_equal_loaded_ones_in_each_type() {
         sql(PostgresSourceTypesTest.TYPES);
+        sql("insert into t select generate_series(2, 100), v, big from t");
         Sample[] samples = PostgresSourceTypesTest.SAMPLES;
         String columns = IntStream.range(0, samples.length)
                 .mapToObj(i -> "add c%d %s default %s".formatted(i, samples[i].type(), samples[i].literal()))
                 .collect(Collectors.joining(", "));
-        source.set("db.timezone=Asia/Tokyo");
+        // By itself, the driver takes results in binary from the sixth page on.
+        source.set("db.timezone=Asia/Tokyo", "batch.max.rows=1");
 
         List<SourceRecord> rows =
                 after("update t set v = v", "alter table t " + columns, "update t set big = big || ''").stream()
                         .filter(record -> record.topic() != null)
                         .toList();
 
-        assertThat(changes(rows)).hasSize(2);
+        assertThat(changes(rows)).hasSize(200);
+        assertThat(rows).hasSize(300);
+        SoftAssertions.assertSoftly(
+                softly -> IntStream.range(0, samples.length).forEach(i -> softly.assertThat(rows.stream()
+                                .map(row -> Arrays.deepToString(new Object[] {TestSource.field(row, "c" + i)}))
+                                .distinct())
+                        .as("%s", samples[i])
+                        .hasSize(1)));
         assertThat(rows)
-                .hasSize(3)
-                .map(SourceRecord::value)
-                .containsOnly(rows.get(2).value());
+                .map(SourceRecord::valueSchema)
+                .containsOnly(rows.get(299).valueSchema());
         sql("delete from t");
         assertThat(changes(until("-1")).get(0).keySchema())
-                .isEqualTo(rows.get(2).keySchema());
+                .isEqualTo(rows.get(299).keySchema());
     }
 
     @Test

@@ -128,7 +128,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             LOG.warn("All tables are read again, because {}. No change is lost.", loss);
         }
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
-            readings.loadIn(log.begin());
+            readings.loadIn(log.begin(), !stored.isEmpty());
             tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, State.UNLOADED));
             batches.store(SETTINGS, settings);
         }
@@ -303,6 +303,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (failure == null) {
             database.contact().onSuccess(party);
         } else {
+            LOG.info(
+                    "The table will be read again: table={}",
+                    party,
+                    failure instanceof JdbiException e ? database.shown(e) : failure);
             setbacks.add(party);
             database.contact()
                     .onRetry(

@@ -42,6 +42,8 @@ final class MirroredTables {
     private final Set<String> warnings = new HashSet<>();
     private Map<TableName, MirroredTable> tables = Map.of();
     private @Nullable Map<TableName, TableVersion> versions;
+    private List<MirroredTable> doubted = List.of();
+    private Set<String> selectedTopics = Set.of();
     private boolean isFirst = true;
 
     MirroredTables(SourceConfig config, Relations relations, ChangeLog log, LogBatches out) {
@@ -60,6 +62,12 @@ final class MirroredTables {
     @Nullable
     MirroredTable get(TableName name) {
         return tables.get(name);
+    }
+
+    /** Has tables described again, whose versions may have changed and changed back. */
+    void doubt(List<MirroredTable> outdated) {
+        doubted = outdated;
+        versions = null;
     }
 
     /** Describes the new and the altered tables. Returns whether the catalog has changed. */
@@ -87,6 +95,7 @@ final class MirroredTables {
         Map<TableName, TableVersion> present = log.versions();
         Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(inheritance.tables(), config.tables);
         Set<String> stored = storedTopics();
+        selectedTopics = topics.values().stream().map(TopicNames.Topic::name).collect(Collectors.toSet());
         Map<TableName, MirroredTable> described = new LinkedHashMap<>();
         relations.session().database().contact().onSuccess(this);
         for (QualifiedName name : inheritance.tables()) {
@@ -99,6 +108,7 @@ final class MirroredTables {
             MirroredTable table = tables.get(name.name());
             try {
                 if (table == null
+                        || doubted.contains(table)
                         || !table.version.equals(version)
                         || !table.topic().equals(topic.name())) {
                     var planner =
@@ -151,9 +161,10 @@ final class MirroredTables {
     /** Has the log follow the present tables, stores their states, and tells the user of those that it can't follow. */
     void follow() throws SQLException {
         Set<String> gone = storedTopics();
+        gone.removeAll(selectedTopics);
         Map<String, List<TableName>> compared = new TreeMap<>();
         for (MirroredTable table : all()) {
-            gone.remove(table.topic());
+
             if (table.progress.isEmpty()) {
                 move(table, table.state);
             }

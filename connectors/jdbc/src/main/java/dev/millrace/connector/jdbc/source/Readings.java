@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.MirroredTable.State;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.connect.MirrorSignal;
@@ -61,6 +62,7 @@ final class Readings {
     private List<MirroredTable> read = List.of();
     private Future<?> rows = CompletableFuture.completedFuture(null);
     private @Nullable Phase phase;
+    private boolean loadsTogether;
     private boolean holdsLog;
     private boolean isComparing;
     private long startMs;
@@ -82,9 +84,14 @@ final class Readings {
         this.host = host;
     }
 
-    /** Sets the statements by which the tables are loaded as they are at the log's position. */
-    void loadIn(List<String> statements) {
+    /**
+     * Sets the statements by which the tables are loaded as they are at the log's position.
+     *
+     * @param together whether the targets are in use, so that the differences of all tables should be one group
+     */
+    void loadIn(List<String> statements, boolean together) {
         snapshot = statements;
+        loadsTogether = together;
     }
 
     /** Returns whether no event of the log may be taken now. */
@@ -132,12 +139,16 @@ final class Readings {
             return null;
         }
         startMs = nowMs;
-        read = next.isLogged()
-                ? List.of(next)
-                : unequal.stream()
-                        .filter(table -> !table.isLogged() && table.dueAtMs <= nowMs)
-                        .toList();
+        read = unequal.stream()
+                .filter(table -> table.equals(next) || isReadWith(table, next))
+                .toList();
         return followsLog() ? after(log.mark()::getAsBoolean, this::begin) : this::begin;
+    }
+
+    private boolean isReadWith(MirroredTable table, MirroredTable first) {
+        return first.isLogged()
+                ? holdsLog && loadsTogether && table.state == State.UNLOADED
+                : !table.isLogged() && table.dueAtMs <= nowMs;
     }
 
     private boolean followsLog() {
@@ -178,11 +189,14 @@ final class Readings {
 
     /** A table that was altered meanwhile may have looked empty. */
     private @Nullable Phase check() throws SQLException {
+        RuntimeException failure = failure();
+        if (failure instanceof AlteredException) {
+            tables.doubt(read);
+        }
         host.refresh();
         if (read.isEmpty()) {
             return null;
         }
-        RuntimeException failure = failure();
         if (failure != null && holdsLog) {
             throw failure;
         }

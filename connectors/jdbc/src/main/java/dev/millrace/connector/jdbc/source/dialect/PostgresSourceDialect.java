@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.DateTimeException;
 import java.time.LocalTime;
@@ -15,6 +16,7 @@ import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGStatement;
 
 /** Reads PostgreSQL. */
 final class PostgresSourceDialect implements SourceDialect {
@@ -61,7 +63,8 @@ final class PostgresSourceDialect implements SourceDialect {
     /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
     @Override
     public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
-        // The driver decodes most decimals from binary. Their text is needed for NaN, infinities and the longest ones.
+        // The driver decodes short decimals without a string. The text is needed for NaN, infinities and the longest
+        // ones.
         if (kind == ValueKind.DECIMAL
                 && row.getObject(column) instanceof BigDecimal number
                 && number.scale() >= 0
@@ -112,6 +115,18 @@ final class PostgresSourceDialect implements SourceDialect {
     @Override
     public Transfer transfer(Connection connection) {
         return Transfer.PADDED_BATCHES;
+    }
+
+    /**
+     * From its sixth use, the driver would keep a statement on the server. That fails once the table has other columns, and its binary
+     * results have other texts for points and arrays, and no time 24:00.
+     */
+    @Override
+    public void limitFetches(Statement statement, int rows) throws SQLException {
+        statement.setFetchSize(rows);
+        if (statement.getClass().getName().startsWith("org.postgresql.")) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+        }
     }
 
     /** The isolation may stay as it is: one statement reads the rows. */

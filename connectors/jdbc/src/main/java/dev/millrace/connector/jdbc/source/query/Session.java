@@ -132,8 +132,7 @@ public final class Session {
     <T> T execute(Connection connection, Sql sql, int fetchRows, ResultReader<T> reader) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql.text())) {
             running = statement;
-            // PostgreSQL refuses a cached statement once its table has other columns.
-            statement.setPoolable(false);
+
             statement.setQueryTimeout(timeoutSeconds);
             dialect.limitFetches(statement, fetchRows);
             for (int i = 0; i < sql.parameters().size(); i++) {

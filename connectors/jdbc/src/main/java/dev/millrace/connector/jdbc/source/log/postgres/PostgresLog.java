@@ -316,7 +316,7 @@ public final class PostgresLog implements ChangeLog {
         PGConnection waiting = creatingSlot;
         for (Connection connection : connections) {
             try {
-                if (connection.equals(waiting)) {
+                if (waiting != null && connection.equals(waiting)) {
                     waiting.cancelQuery();
                 }
                 connection.abort(Runnable::run);
