@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
+import dev.millrace.rows.connect.Mirror;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * public List&lt;String&gt; checkTables(Map&lt;String, String&gt; settings, List&lt;SinkRecord&gt; tables)
  * </pre>
  *
- * <p>Each record has the topic, schemas and headers of a table's records, and neither key nor value. A check returns a line for each
+ * <p>Each record has the topic, schemas and headers of a table's records, and neither key nor value. That of a mirror has the header
+ * {@link Mirror#ENABLE}. A check returns a line for each
  * problem; it is a warning if it begins with "warning: ", or for a table whose source offset is {@code {"empty": true}}. An instance asks each source once. One thread only.
  */
 public final class TableCheck {
@@ -133,6 +135,9 @@ public final class TableCheck {
                 table = table.withoutTypes();
             }
             if (table != null) {
+                if (Mirror.isEnabled(source)) {
+                    table.record().headers().remove(Mirror.ENABLE).addBoolean(Mirror.ENABLE, true);
+                }
                 tables.add(table);
             }
         }

@@ -230,6 +230,16 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void a_longer_key_without_its_tombstones_merges_no_rows() {
+        source("id int primary key, v int", "(1, 5)");
+        write();
+        source("id int, v int, primary key (id, v)", "(1, 5), (1, 7)");
+
+        assertThatThrownBy(this::write).hasMessageMatching("(?is).*(key|unique).*");
+        assertThat(rows("select * from t")).containsExactly("1 5");
+    }
+
+    @Test
     void two_columns_swap_their_names() {
         source("id int primary key, a int not null, b varchar(9)", "(1, 5, 'x'), (2, 6, null)");
         write();

@@ -17,6 +17,7 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.type.ValueType;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -89,7 +90,8 @@ public final class Mismatches {
                 database.call(handle -> engine.lackedRightToCreate(handle, shape.table()))
                         .ifPresent(right -> found.add("table " + shape.table()
                                 + " can't be created by this user; create it, or GRANT " + right));
-            } else {
+            } else if (described.headers().lastWithName(Mirror.ENABLE) == null
+                    || !tables.followsMirror(table.name(), described)) {
                 compare(shape, table);
             }
         } catch (RowException | ConnectException e) {

@@ -136,6 +136,11 @@ public final class Tables {
         return rules.creates() && rules.evolves() && described != null && described.separatesKeys();
     }
 
+    /** Returns whether a table would follow any change of a mirror's columns and key. */
+    boolean followsMirror(TableName table, SinkRecord record) {
+        return described != null && separatesKeys() && described.isMadeFor(table, record.originalTopic());
+    }
+
     /** Gives a part of the key its own column, in place of the column that it has shared with a field. Returns whether that has worked. */
     boolean separateKey(Target target, TableColumn shared, KeyPart part) {
         String name =
@@ -274,10 +279,19 @@ public final class Tables {
         }
     }
 
-    /** Refuses upserts that the database would turn into inserts silently. A view has the keys of its table. */
+    /** Refuses upserts that the database would merge or turn into inserts silently. A view has the keys of its table. */
     void requireUniqueKey(Target target) {
         if (!dialect.upsertsWithoutKey()) {
             return;
+        }
+        List<String> own = target.definition().primaryKey();
+        if (!own.isEmpty()
+                && own.size() < target.keys()
+                && target.identity().containsAll(own)
+                && mayGrow(target.table(), target.columns().get(target.indexOf(own.get(0))))) {
+            throw new ConnectException(Printable.line(
+                    "table " + target.table() + " has the key " + own + ", which would merge rows with the key "
+                            + target.identity() + "; drop the table, or give it that key"));
         }
         boolean lacksKey = database.call(handle ->
                 Collections.disjoint(Catalog.uniqueColumns(handle.getConnection(), target.table()), target.names())

@@ -117,14 +117,20 @@ public final class DescribedTables {
         }
     }
 
+    /** Returns whether this connector has created a table for a topic. */
+    public boolean isMadeFor(TableName table, String topic) {
+        TableNote note = growth.maker(table);
+        return note != null
+                && !note.prepared()
+                && notes.own().contains(note)
+                && note.origin().topic().equals(topic);
+    }
+
     /** Renames a table that the sink has created for a topic, so that the next row creates another. Returns whether it is such a table. */
     public boolean setAside(TableName table, String topic) {
         growth.forget();
         TableNote note = growth.maker(table);
-        if (note == null
-                || note.prepared()
-                || !notes.own().contains(note)
-                || !note.origin().topic().equals(topic)) {
+        if (note == null || !isMadeFor(table, topic)) {
             return false;
         }
         // A task that dies now must not take the table for one that the user has dropped.
