@@ -27,9 +27,10 @@ final class BinlogSource implements SourceServer {
     }
 
     static BinlogSource mariaDb(Terminal terminal) throws IOException {
-        return new BinlogSource(
-                terminal,
-                inNewFolder(terminal, Path.of("/usr/sbin/mariadbd")) + " --skip-grant-tables --binlog-format=ROW");
+        String program = inNewFolder(terminal, Path.of("/usr/sbin/mariadbd"));
+        terminal.run(program.replace("/usr/sbin/mariadbd", "mariadb-install-db")
+                + " --auth-root-authentication-method=normal --skip-name-resolve");
+        return new BinlogSource(terminal, program + " --skip-name-resolve --binlog-format=ROW");
     }
 
     static BinlogSource mySql(Terminal terminal) throws IOException {
