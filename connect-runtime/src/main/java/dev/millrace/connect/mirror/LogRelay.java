@@ -87,6 +87,10 @@ public final class LogRelay {
             }
             input.addAll(task.get());
             learnKeys();
+            if (!isInTransaction && beginsLargeGroup()) {
+                out.commit(); // It may have to read a topic later.
+                return;
+            }
         }
         while (!input.isEmpty() && urgent.isEmpty()) {
             take(input.remove());
@@ -109,6 +113,12 @@ public final class LogRelay {
         return out.isInGroup() || round.isFull();
     }
 
+    private boolean beginsLargeGroup() {
+        return !input.isEmpty()
+                && isChange(input.element())
+                && input.stream().noneMatch(record -> MirrorSignal.of(record) == MirrorSignal.COMMIT);
+    }
+
     private void learnKeys() {
         DeliveredKeys keys = delivered;
         if (keys != null) {
@@ -127,7 +137,7 @@ public final class LogRelay {
         return record.topic() != null && Mirror.LOG.equals(record.sourcePartition());
     }
 
-    /** A topic is read as far as it is committed. Only a large transaction has to be divided for that. */
+    /** A topic is read as far as it is committed. A task sees to it that no group has to be divided for that. */
     private void afterCommit(String topic, Runnable work) {
         if (!isInTransaction || out.isUncommitted(topic)) {
             out.commit();

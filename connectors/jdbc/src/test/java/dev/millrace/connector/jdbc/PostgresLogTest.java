@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.io.StringReader;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.assertj.core.api.SoftAssertions;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,15 +223,8 @@ class PostgresLogTest extends SourceFixture {
 
         assertThat(changes(rows)).hasSize(200);
         assertThat(rows).hasSize(300);
-        SoftAssertions.assertSoftly(
-                softly -> IntStream.range(0, samples.length).forEach(i -> softly.assertThat(rows.stream()
-                                .map(row -> Arrays.deepToString(new Object[] {TestSource.field(row, "c" + i)}))
-                                .distinct())
-                        .as("%s", samples[i])
-                        .hasSize(1)));
-        assertThat(rows)
-                .map(SourceRecord::valueSchema)
-                .containsOnly(rows.get(299).valueSchema());
+        assertThat(rows.stream().map(row -> ((Struct) row.value()).put("id", 0)).distinct())
+                .hasSize(1);
         sql("delete from t");
         assertThat(changes(until("-1")).get(0).keySchema())
                 .isEqualTo(rows.get(299).keySchema());
@@ -308,6 +300,42 @@ class PostgresLogTest extends SourceFixture {
 
         assertThat(database.execute("update t set v = 'b'")).isOne();
         assertThat(warnings.lines()).anyMatch(line -> line.contains("[public.t] arrive later"));
+    }
+
+    @Test
+    void a_locked_table_and_an_unreadable_one_hold_up_no_other() {
+        run();
+        stop();
+        sql(
+                "create view broken as select 1 / (id - id) as v from t",
+                "create table later (id int primary key, v text)",
+                "insert into later values (7, 'a')");
+        try (Handle vacuum = session()) {
+            vacuum.begin().execute("lock later in share update exclusive mode");
+            source.set("table.whitelist=t,broken,later").start();
+            until("7=a");
+            vacuum.commit();
+        }
+
+        await("exists (select from pg_publication_tables where tablename = 'later')");
+    }
+
+    @Test
+    void a_truncation_after_changes_that_are_sent_already_becomes_a_reading() {
+        assertThat(words(after(
+                        "insert into t select generate_series(2, 3000); truncate t; insert into t values (2, 'c')")))
+                .doesNotContain("TRUNCATE")
+                .endsWith("2=c READ_AMID_CHANGES 2=c COMPARE_ASIDE");
+    }
+
+    @Test
+    void floats_keep_their_digits_whatever_the_database_has_set() {
+        sql(
+                "alter database " + value("current_database()") + " set extra_float_digits = -3",
+                "alter table t alter v type float8 using pi()");
+
+        assertThat(words(run())).contains("1=" + Math.PI);
+        assertThat(words(after("update t set v = -v"))).isEqualTo("1=-" + Math.PI);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ final class LogBatches {
     private final Map<Map<String, String>, Map<String, ?>> offsets = new HashMap<>();
     private final Map<Map<String, String>, SourceRecord> unsentOffsets = new LinkedHashMap<>();
     private final Set<String> truncated = new LinkedHashSet<>();
+    private final Set<String> partlySent = new HashSet<>();
     private List<SourceRecord> changes = new ArrayList<>();
     private Map<String, ?> position;
     private long bytes;
@@ -56,10 +58,17 @@ final class LogBatches {
         bytes += change.bytes();
     }
 
-    /** The worker finds only committed rows, so the signal comes first in its batch, in place of the changes that it undoes. */
-    void truncate(String topic) {
+    /**
+     * The worker finds only committed rows, so the signal comes first in its batch, in place of the changes that it undoes.
+     * Returns false if the worker has some of those already.
+     */
+    boolean truncate(String topic) {
+        if (partlySent.contains(topic)) {
+            return false;
+        }
         changes.removeIf(change -> change.topic().equals(topic));
         truncated.add(topic);
+        return true;
     }
 
     boolean isEmpty() {
@@ -74,6 +83,12 @@ final class LogBatches {
     /** Ends the batch at a position of the log. */
     List<SourceRecord> take(Map<String, ?> end, boolean isWhole) {
         List<SourceRecord> batch = changes;
+        if (isWhole) {
+            partlySent.clear();
+        } else {
+            partlySent.addAll(truncated);
+            batch.forEach(change -> partlySent.add(change.topic()));
+        }
         if (!truncated.isEmpty()) {
             batch.add(0, MirrorSignal.TRUNCATE.toRecord(List.copyOf(truncated)));
         }

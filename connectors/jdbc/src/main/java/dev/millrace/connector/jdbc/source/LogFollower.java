@@ -259,7 +259,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             if (readings.includes(table)) {
                 send(List.of(readings.cancel(0)));
             }
-            batches.truncate(table.topic());
+            if (!batches.truncate(table.topic())) {
+                onUntold(table);
+            }
         }
     }
 

@@ -70,6 +70,9 @@ final class MirroredTable {
     /** Whether the topic has the rows of another table, or other keys. */
     boolean isReplacement;
 
+    /** The readings in a row that have failed, or have given up waiting for a writer. */
+    int failures;
+
     boolean hasBeenRead;
     long dueAtMs;
 

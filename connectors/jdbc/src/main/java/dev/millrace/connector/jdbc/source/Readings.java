@@ -121,7 +121,7 @@ final class Readings {
         } while (!Objects.equals(phase, before));
     }
 
-    /** Loads come first, then the table that has waited longest. All compared tables that are due share a reading. */
+    /** Loads come first, then the table that has waited longest. All compared tables that are due share a reading, until it fails. */
     private @Nullable Phase choose() throws SQLException {
         List<MirroredTable> unequal = tables.all().stream()
                 .filter(table -> table.state != State.EQUAL)
@@ -148,7 +148,7 @@ final class Readings {
     private boolean isReadWith(MirroredTable table, MirroredTable first) {
         return first.isLogged()
                 ? holdsLog && loadsTogether && table.state == State.UNLOADED
-                : !table.isLogged() && table.dueAtMs <= nowMs;
+                : !table.isLogged() && table.dueAtMs <= nowMs && table.failures + first.failures == 0;
     }
 
     private boolean followsLog() {
@@ -171,9 +171,33 @@ final class Readings {
                 ? MirrorSignal.READ_AMID_CHANGES
                 : first.progress.isEmpty() ? MirrorSignal.READ : MirrorSignal.READ_ON;
         host.signal(signal.toRecord(topics()));
-        Phase next = followsLog() ? after(log.visibility(first.name), this::load) : this::load;
+        Phase next = followsLog() ? afterWriters(first) : this::load;
         holdsLog |= !workerCompares;
         return next;
+    }
+
+    /** Lets the other tables go first if that takes long, and waits longer the next time. */
+    private Phase afterWriters(MirroredTable table) throws SQLException {
+        ChangeLog.Condition visible = log.visibility(table.name);
+        long endMs = nowMs + RETRY_MS * (table.failures + 1);
+        return after(
+                () -> nowMs >= endMs || visible.holds(),
+                () -> visible.holds()
+                        ? load()
+                        : giveUp(
+                                new ConnectException(
+                                        "table " + table.name
+                                                + " has to be read again, and waits for a transaction that writes it; end that one"),
+                                0));
+    }
+
+    private @Nullable Phase giveUp(RuntimeException failure, long pauseMs) throws SQLException {
+        for (MirroredTable table : read) {
+            table.failures++;
+            host.onSetback(table.name, failure);
+        }
+        host.signal(cancel(pauseMs));
+        return null;
     }
 
     private Phase load() {
@@ -200,11 +224,10 @@ final class Readings {
         if (failure != null && holdsLog) {
             throw failure;
         }
-        read.forEach(table -> host.onSetback(table.name, failure));
         if (failure != null) {
-            host.signal(cancel(RETRY_MS + nowMs - startMs));
-            return null;
+            return giveUp(failure, read.size() > 1 ? 0 : RETRY_MS + nowMs - startMs);
         }
+        read.forEach(table -> host.onSetback(table.name, null));
         return followsLog() ? after(log.mark()::getAsBoolean, this::compare) : this::compare;
     }
 
@@ -235,6 +258,7 @@ final class Readings {
     private @Nullable Phase end() {
         for (MirroredTable table : read) {
             table.hasBeenRead = true;
+            table.failures = 0;
             if (table.isLogged()) {
                 // Untold changes may come all the time, so a table rests as long as it was read.
                 table.dueAtMs = table.state == State.STALE ? nowMs + (nowMs - startMs) : nowMs;

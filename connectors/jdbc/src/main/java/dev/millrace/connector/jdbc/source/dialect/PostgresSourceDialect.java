@@ -143,12 +143,13 @@ final class PostgresSourceDialect implements SourceDialect {
 
     /**
      * The planner expects a thousand rows of padding for each row, and would compile each statement. A synchronized scan
-     * begins where the last one has stopped, so a table without a key would change its order.
+     * begins where the last one has stopped, so a table without a key would change its order. Without extra digits, floats are rounded.
      */
     @Override
     public List<String> setUpSnapshot() {
-        return List.of("SELECT set_config(name, 'off', true) FROM (VALUES ('jit'), ('synchronize_seqscans')) s (name)"
-                + " WHERE current_setting(name, true) = 'on'");
+        return List.of("SELECT set_config(name, value, true)"
+                + " FROM (VALUES ('jit', 'off'), ('synchronize_seqscans', 'off'), ('extra_float_digits', '3')) s (name, value)"
+                + " WHERE current_setting(name, true) ~ '^(on|0|-.*)$'");
     }
 
     @Override

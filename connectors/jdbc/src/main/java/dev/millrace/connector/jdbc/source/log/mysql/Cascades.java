@@ -45,9 +45,14 @@ final class Cascades {
         server = layouts.server();
         Set<TableName> known = new HashSet<>(selected);
         Set<TableName> hidden = new HashSet<>();
+        Set<TableName> versioned = new HashSet<>();
         for (Queue<TableName> open = new ArrayDeque<>(selected); !open.isEmpty(); ) {
             TableName child = open.remove();
-            for (Matcher key = FOREIGN_KEY.matcher(definition(child, hidden)); key.find(); ) {
+            String definition = definition(child, hidden);
+            if (definition.contains(" WITH SYSTEM VERSIONING")) {
+                versioned.add(child);
+            }
+            for (Matcher key = FOREIGN_KEY.matcher(definition); key.find(); ) {
                 TableName parent = Names.table(key.group(2), child.parts().get(0));
                 byParent.computeIfAbsent(server.folded(parent), name -> new ArrayList<>())
                         .add(new Reference(
@@ -60,6 +65,10 @@ final class Cascades {
                 }
             }
         }
+        // The log has their deletes as updates.
+        versioned.forEach(table -> below(server.folded(table))
+                .forEach(
+                        child -> obstacles.put(child, "changes may cascade to it from the system-versioned " + table)));
         for (TableName table : hidden) {
             String obstacle =
                     "changes may cascade to it through " + table + ", which the user can't see; run GRANT SELECT ON "

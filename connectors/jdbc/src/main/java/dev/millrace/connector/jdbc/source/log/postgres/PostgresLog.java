@@ -112,7 +112,8 @@ public final class PostgresLog implements ChangeLog {
         sql.run("""
                 SELECT set_config(name, value, false) FROM (VALUES ('lock_timeout', '4s'), ('jit', 'off'), ('synchronous_commit', 'local'),
                     ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'), ('transaction_timeout', '0'),
-                    ('statement_timeout', '0'), ('wal_sender_timeout', '60s'), ('default_transaction_read_only', 'off')) settings (name, value)
+                    ('statement_timeout', '0'), ('wal_sender_timeout', '60s'), ('default_transaction_read_only', 'off'),
+                    ('extra_float_digits', '3')) settings (name, value)
                 WHERE current_setting(name, true) IS NOT NULL""");
     }
 
@@ -211,6 +212,11 @@ public final class PostgresLog implements ChangeLog {
             }
             return decoder().next(stream, waitMs);
         } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith("22")) {
+                // The log would keep a text in a wrong encoding after its correction.
+                LOG.warn("The server can't send a value of its log, so the slot is made again: {}", config.explain(e));
+                session().slot().drop();
+            }
             // A new log finds a slot or a publication that has gone, and reads the tables again.
             requireSamePublication();
             String loss = session().slot().loss(decoder().lsn());

@@ -60,6 +60,7 @@ final class Publication {
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
 
+    private static final String LOCKED = "55P03";
     private static final String OPTIONS = " WITH (publish_via_partition_root = true)";
 
     /** @param obstacle empty if the table may be published */
@@ -71,6 +72,9 @@ final class Publication {
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
+
+    /** Whether a table was locked, as by VACUUM, when it should enter or leave. */
+    private boolean isUnfinished;
 
     Publication(Queries sql, String name) {
         this.sql = sql;
@@ -85,13 +89,18 @@ final class Publication {
     }
 
     Map<TableName, TableVersion> versions() throws SQLException {
+        if (isUnfinished) {
+            select(selected);
+        }
         read();
         return lastVersions();
     }
 
     Map<TableName, TableVersion> lastVersions() {
-        String missing = "not published; as their owner, run: ALTER PUBLICATION " + name + " ADD TABLE "
-                + list(wanted(table -> !table.isPublished()));
+        String missing = isUnfinished
+                ? "locked for now"
+                : "not published; as their owner, run: ALTER PUBLICATION " + name + " ADD TABLE "
+                        + list(wanted(table -> !table.isPublished()));
         Map<TableName, TableVersion> versions = new HashMap<>();
         tables.forEach((key, table) -> versions.put(
                 key,
@@ -137,21 +146,25 @@ final class Publication {
         if (!isOwn()) {
             return;
         }
+        // Autovacuum gives way after a second. The log waits meanwhile, so later tries are short.
+        String patience = isUnfinished ? "10ms" : "1500ms";
+        isUnfinished = false;
         Set<Table> wanted = Set.copyOf(wanted(table -> table.isOwn() || table.isPublished()));
         for (Table table : tables.values()) {
             if (table.isPublished() != wanted.contains(table)) {
-                alter((table.isPublished() ? " DROP" : " ADD") + " TABLE ONLY " + table.sql());
+                alter((table.isPublished() ? " DROP" : " ADD") + " TABLE ONLY " + table.sql(), patience);
             }
         }
     }
 
-    private void alter(String change) throws SQLException {
+    private void alter(String change, String patience) throws SQLException {
         try {
-            sql.run("ALTER PUBLICATION " + name + change);
+            sql.run("SELECT set_config('lock_timeout', ?, true); ALTER PUBLICATION " + name + change, patience);
         } catch (SQLException e) {
-            // The next look at the versions finds what has become of the table.
-            if (!PostgresLog.isOfAlteredTable(e)) {
-                throw e;
+            if (LOCKED.equals(e.getSQLState())) {
+                isUnfinished = true;
+            } else if (!PostgresLog.isOfAlteredTable(e)) {
+                throw e; // Otherwise, the next look at the versions finds what has become of the table.
             }
         }
     }
