@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -94,12 +93,9 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
             }
             var record = transformed == null ? null : converters.toBroker(transformed, settings.errors());
             if (record != null && TransactionRecords.bytes(record) > requestBytesMax - OVERHEAD_BYTES) {
-                throw Failures.ofSend(
-                        record.topic(),
-                        change,
-                        TransactionRecords.bytes(record),
-                        new RecordTooLargeException("larger than " + requestBytesMax
-                                + ", which is the value of the max.request.size configuration"));
+                throw new ConnectException(
+                        "A row of " + record.topic() + " has " + TransactionRecords.bytes(record)
+                                + " bytes; shorten it, or raise producer.override.max.request.size and the topic's max.message.bytes");
             }
             failedTopic = null;
             return record;

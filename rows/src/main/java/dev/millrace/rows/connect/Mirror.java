@@ -40,7 +40,7 @@ public final class Mirror {
     /** The header of a row whose key has had another row before. */
     public static final String REPLACES = "__mirror.replaces";
 
-    /** The header that makes a row differ from an equal one that was sent before an unfinished change of its table's columns. */
+    /** The header that makes a row differ from an equal one that a target may have lost in a change of its table. */
     public static final String REVISION = "__mirror.revision";
 
     /** The header of the tombstones for all rows of a table that has got another key, with TOPIC@NUMBER for that change. All rows follow. */

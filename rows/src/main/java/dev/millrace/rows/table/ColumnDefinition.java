@@ -33,6 +33,10 @@ public record ColumnDefinition(
                 name, type, length, collation, required, defaultValue, attributes, other, userTypes);
     }
 
+    public ColumnDefinition withUserTypes(List<UserType> other) {
+        return new ColumnDefinition(name, type, length, collation, required, defaultValue, attributes, sequence, other);
+    }
+
     public ColumnDefinition withoutDefault() {
         return new ColumnDefinition(name, type, length, collation, required, "", attributes, sequence, userTypes);
     }

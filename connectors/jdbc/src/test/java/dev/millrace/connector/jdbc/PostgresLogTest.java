@@ -268,6 +268,11 @@ class PostgresLogTest extends SourceFixture {
 
         assertThat(words(after("update t set id = 11 where id = 1"))).isEqualTo("-1 11=a");
         assertThat(words(after("truncate low"))).isEqualTo("READ_AMID_CHANGES 11=a COMPARE_ASIDE");
+        assertThat(words(after(
+                        "create table brief partition of t for values from (20) to (30)",
+                        "insert into t values (21, 'c')",
+                        "drop table brief")))
+                .isEqualTo("21=c READ_AMID_CHANGES 11=a COMPARE_ASIDE");
     }
 
     @Test
@@ -336,6 +341,38 @@ class PostgresLogTest extends SourceFixture {
 
         assertThat(words(run())).contains("1=" + Math.PI);
         assertThat(words(after("update t set v = -v"))).isEqualTo("1=-" + Math.PI);
+    }
+
+    @Test
+    void all_rows_are_sent_again_after_the_keys_were_rewritten() {
+        List<SourceRecord> records = after("alter table t alter id type int using id + 0");
+
+        assertThat(words(records)).isEqualTo("READ 1=a COMPARE_ASIDE");
+        assertThat(records).anyMatch(record -> record.headers().lastWithName(Mirror.REVISION) != null);
+    }
+
+    @Test
+    void a_new_table_whose_name_clashes_stops_no_other() {
+        source.set("table.name.header=true");
+        run();
+        sql("create table \"T\" (id int primary key); alter table t alter v type text using 'b'");
+
+        assertThat(words(until("1=b"))).isEqualTo("READ_AMID_CHANGES 1=b");
+    }
+
+    @Test
+    void a_domain_is_described_without_its_checks() {
+        sql(
+                "create domain short as text default ' CONSTRAINT ' check (length(value) < 20)",
+                "alter table t alter v type short");
+
+        assertThat(run())
+                .filteredOn(record -> record.topic() != null)
+                .singleElement()
+                .extracting(record -> record.valueSchema().field("v").schema().parameters())
+                .asString()
+                .contains("DEFAULT")
+                .doesNotContain("CHECK");
     }
 
     @Test

@@ -136,7 +136,10 @@ final class MirroredTable {
         // and needs them all.
         boolean isUnfinished =
                 !columns.equals(offset.get(COLUMNS)) && !State.EQUAL.name().equals(offset.get(STATE));
-        revision = offset.get(REVISION) instanceof Number last ? last.longValue() + (isUnfinished ? 1 : 0) : 0;
+        // Changes may have been sent under rewritten keys, such as 1 for 1.0, which the tombstones of the old ones
+        // delete in a target.
+        boolean needsAll = isUnfinished || !identity.equals(offset.get(IDENTITY));
+        revision = offset.get(REVISION) instanceof Number last ? last.longValue() + (needsAll ? 1 : 0) : 0;
         records.factory().revise(revision);
         if (!wasFollowed || !isLogged() || !identity.equals(offset.get(IDENTITY))) {
             isReplacement = !offset.isEmpty();

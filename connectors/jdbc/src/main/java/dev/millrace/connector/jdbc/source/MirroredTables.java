@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -93,13 +93,18 @@ final class MirroredTables {
     /** The versions are read first, so that the next look notices any later change. */
     private Map<TableName, MirroredTable> describe(Inheritance inheritance) throws SQLException {
         Map<TableName, TableVersion> present = log.versions();
-        Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(inheritance.tables(), config.tables);
+
         Set<String> stored = storedTopics();
+        relations.session().database().contact().onSuccess(this);
+        Map<QualifiedName, TopicNames.Topic> topics = topicsOf(inheritance.tables());
         selectedTopics = topics.values().stream().map(TopicNames.Topic::name).collect(Collectors.toSet());
         Map<TableName, MirroredTable> described = new LinkedHashMap<>();
-        relations.session().database().contact().onSuccess(this);
+
         for (QualifiedName name : inheritance.tables()) {
-            TopicNames.Topic topic = Objects.requireNonNull(topics.get(name));
+            TopicNames.Topic topic = topics.get(name);
+            if (topic == null) {
+                continue;
+            }
             TableVersion version = present.getOrDefault(name.name(), new TableVersion("", "", "no plain table"));
             if (inheritance.hasRowsOfChildren(name)) {
                 version = new TableVersion(
@@ -122,6 +127,23 @@ final class MirroredTables {
             }
         }
         return described;
+    }
+
+    /** New tables wait while the name of one clashes with another. */
+    private Map<QualifiedName, TopicNames.Topic> topicsOf(List<QualifiedName> names) {
+        try {
+            return config.topics.of(names, config.tables);
+        } catch (SettingException clash) {
+            if (isFirst) {
+                throw clash;
+            }
+            relations.session().database().contact().onRetry(this, String.valueOf(clash.getMessage()));
+            return config.topics.of(
+                    names.stream()
+                            .filter(name -> tables.containsKey(name.name()))
+                            .toList(),
+                    config.tables);
+        }
     }
 
     /** A new table may still lack its grants, which must not stop the others. */

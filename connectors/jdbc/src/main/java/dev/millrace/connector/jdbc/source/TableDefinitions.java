@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
@@ -31,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class TableDefinitions {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableDefinitions.class);
+
+    private static final Pattern BEFORE_CHECKS =
+            Pattern.compile("((?:'[^']*+'|\"[^\"]*+\"|(?! CONSTRAINT )[^'\"])*+) CONSTRAINT ");
 
     private final SourceConfig config;
     private final Database database;
@@ -129,11 +134,25 @@ final class TableDefinitions {
     private ColumnDefinition kept(TableName table, ColumnDefinition column) {
         Sequence sequence = column.sequence();
         ColumnDefinition kept = sequence != null && sendsChanges() ? column.with(sequence.withLast(0)) : column;
+        if (config.isMirror) {
+            kept = kept.withUserTypes(
+                    kept.userTypes().stream().map(this::withoutChecks).toList());
+        }
         if (engine.fragments().isHarmless(column.defaultValue())) {
             return kept;
         }
         omissions.add("default of", name(table) + "." + column.name());
         return kept.withoutDefault();
+    }
+
+    /** The source may drop a domain's check later. */
+    private ColumnDefinition.UserType withoutChecks(ColumnDefinition.UserType type) {
+        Matcher checked = BEFORE_CHECKS.matcher(type.sql());
+        if (!type.isDomain() || !checked.lookingAt()) {
+            return type;
+        }
+        omissions.add("since later rows may break it, constraint", "of " + type.name());
+        return new ColumnDefinition.UserType(true, type.schema(), type.name(), checked.group(1));
     }
 
     /** A cursor finds no deleted row, and the rest of such a row would make the target refuse a right one. */

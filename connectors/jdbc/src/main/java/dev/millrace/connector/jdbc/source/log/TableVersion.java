@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a table in the catalog.
  *
- * @param identity changes when another table takes the name
+ * @param identity changes when another table takes the name, or its keys may have been rewritten
  * @param definition changes with the columns, and whenever rows may have changed without an event
  * @param obstacle why the table must be compared instead, with the remedy; null if the log has its changes
  */

@@ -33,7 +33,7 @@ final class Layouts {
             FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ?""";
 
     private static final String ENGINES = """
-            SELECT TABLE_NAME, IF(TABLE_TYPE = 'BASE TABLE', COALESCE(ENGINE, ''), TABLE_TYPE)
+            SELECT TABLE_NAME, IF(TABLE_TYPE = 'BASE TABLE', COALESCE(ENGINE, ''), TABLE_TYPE), CONCAT_WS('', CREATE_TIME)
             FROM information_schema.TABLES WHERE TABLE_SCHEMA = ?""";
 
     /** @param digest of the table's name and columns; short, since each position has those of all tables */
@@ -47,8 +47,12 @@ final class Layouts {
 
     private record Entry(TableName table, DeclaredColumn column, String traits) {}
 
+    private record Storage(String engine, String createdAt) {
+        static final Storage USUAL = new Storage("InnoDB", "");
+    }
+
     private final Server server;
-    private final Map<TableName, String> engines = new HashMap<>();
+    private final Map<TableName, Storage> engines = new HashMap<>();
     private Map<TableName, Layout> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private @Nullable Cascades cascades;
@@ -95,7 +99,11 @@ final class Layouts {
             engines.clear();
             for (String database : databases) {
                 tables.putAll(read("", database));
-                server.list(ENGINES, (row, context) -> Map.entry(row.getString(1), row.getString(2)), database)
+                server.list(
+                                ENGINES,
+                                (row, context) ->
+                                        Map.entry(row.getString(1), new Storage(row.getString(2), row.getString(3))),
+                                database)
                         .forEach(table -> engines.put(TableName.in(database, table.getKey()), table.getValue()));
             }
             readAt = end;
@@ -159,17 +167,23 @@ final class Layouts {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The catalog has no identity of a table. The log has the statement with which another one takes its name. */
+    /** The catalog has no identity of a table. Its time of creation shows a restored dump, which may be kept out of the log. */
     Map<TableName, TableVersion> versions() {
         Map<TableName, TableVersion> versions = new HashMap<>();
         present()
-                .forEach((table, layout) ->
-                        versions.put(table, new TableVersion("", layout.digest(), obstacle(table, layout))));
+                .forEach((table, layout) -> versions.put(
+                        table,
+                        new TableVersion(
+                                "",
+                                layout.digest()
+                                        + engines.getOrDefault(table, Storage.USUAL)
+                                                .createdAt(),
+                                obstacle(table, layout))));
         return versions;
     }
 
     private @Nullable String obstacle(TableName table, Layout layout) {
-        String engine = engines.getOrDefault(table, "InnoDB");
+        String engine = engines.getOrDefault(table, Storage.USUAL).engine();
         return switch (engine) {
             case "InnoDB", "ROCKSDB" ->
                 layout.columns().stream()

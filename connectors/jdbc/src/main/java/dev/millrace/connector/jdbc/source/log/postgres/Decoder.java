@@ -37,6 +37,13 @@ final class Decoder {
     private final List<Message> ahead = new ArrayList<>();
 
     private final IdentityHashMap<Message.Row, Lookups.Wanted> completed = new IdentityHashMap<>();
+
+    /** For a table that was locked at a lookup, the position up to which its rows get none. */
+    private final Map<Integer, Long> lockedUntilLsn = new HashMap<>();
+
+    /** The last message, if it was one. */
+    private Message.@Nullable Layout lastLayout;
+
     private long aheadBytes;
     private long lsn;
     private long taken;
@@ -88,6 +95,8 @@ final class Decoder {
 
     /** Returns null for a message without an event. */
     private @Nullable LogEvent decode(Message message, SlotStream stream) throws SQLException, InterruptedException {
+        LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
+        lastLayout = message instanceof Message.Layout layout ? layout : null;
         if (message instanceof Message.Begin begin) {
             xid = begin.xid();
             isInTransaction = true;
@@ -101,6 +110,9 @@ final class Decoder {
         }
         if (message instanceof Message.Layout layout) {
             layouts.put(layout.table(), layout);
+            if (parent != null && !followed.containsKey(layout.table()) && hasLeft(layout.table(), parent)) {
+                return new LogEvent.Untold(List.of(parent.name()));
+            }
             PublishedTable table = tables.get(layout.table());
             boolean fits = table != null
                     && table.columns.stream()
@@ -144,6 +156,14 @@ final class Decoder {
         return event;
     }
 
+    /** A partition's layout follows that of its table. One that has come and gone leaves the table's version as it was. */
+    private boolean hasLeft(int partition, LoggedTable parent) throws SQLException {
+        return sql.holds(
+                "EXISTS (SELECT 1 FROM pg_partitioned_table WHERE partrelid = CAST(? AS oid) AND partrelid NOT IN (SELECT pg_partition_ancestors(CAST(? AS oid))))",
+                publication.oid(parent.name()),
+                Integer.toUnsignedLong(partition));
+    }
+
     private LogEvent moveTo(long end, long timeMs) {
         lsn = end;
         return new LogEvent.Commit(timeMs, lsn >= exactFromLsn);
@@ -180,9 +200,12 @@ final class Decoder {
                 bytes);
     }
 
-    /** Completes a row, and with it the next ones of its table. Returns null if the table was altered. */
+    /** Completes a row, and with it the next ones of its table. Returns null if the table is altered or locked. */
     private Lookups.@Nullable Wanted lookUp(PublishedTable table, int oid, Message.Values values, SlotStream stream)
             throws SQLException, InterruptedException {
+        if (lsn < lockedUntilLsn.getOrDefault(oid, 0L)) {
+            return null;
+        }
         List<Lookups.Wanted> wanted = new ArrayList<>(List.of(new Lookups.Wanted(values, xid)));
         int laterXid = xid;
         for (int i = 0; wanted.size() < lookups.rows() && (i < ahead.size() || readAhead(stream)); i++) {
@@ -201,7 +224,9 @@ final class Decoder {
         try {
             lookups.complete(table, wanted);
         } catch (SQLException e) {
-            if (!PostgresLog.isOfAlteredTable(e)) {
+            if (Publication.LOCKED.equals(e.getSQLState())) {
+                lockedUntilLsn.put(oid, PostgresLog.end(sql));
+            } else if (!PostgresLog.isOfAlteredTable(e)) {
                 throw e;
             }
             return null;

@@ -42,30 +42,39 @@ final class Publication {
                     WHEN k.indexrelid IS NULL THEN ?
                     WHEN c.relpersistence <> 'p' THEN 'an unlogged table'
                     WHEN NOT k.indimmediate THEN 'a deferrable primary key'
-                    WHEN c.relreplident NOT IN ('d', 'f') AND NOT k.indisreplident THEN 'the replica identity is not the primary key'
+                    WHEN c.relreplident NOT IN ('d', 'f') AND NOT k.indisreplident
+                        THEN format('another replica identity than the key; run: ALTER TABLE %s REPLICA IDENTITY DEFAULT', CAST(c.oid AS regclass))
                     WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
-                        AND (c.relreplident = 'f' OR attnum = ANY (k.indkey))) THEN 'a generated column in the replica identity' END) AS obstacle,
-                    string_agg(CAST(k.indkey AS text), '') FILTER (WHERE part = root) AS key_columns
+                        AND (attgenerated = 'v' OR c.relreplident = 'f' OR attnum = ANY (k.indkey)))
+                        THEN 'a generated column that is virtual, in the key, or under REPLICA IDENTITY FULL' END) AS obstacle,
+                    string_agg(concat(k.indkey, ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.indkey) ORDER BY attnum)), '')
+                        FILTER (WHERE part = root) AS key_columns
                 FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
             SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
-                encode(sha256(convert_to(concat(r.oid, ' ', links, labels, key_columns, c.relhassubclass AND c.relkind = 'r',
+                encode(sha256(convert_to(concat(r.oid, ' ', links, labels, c.relhassubclass AND c.relkind = 'r',
                     ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)), 'UTF8')), 'base64'),
                 CASE WHEN obstacle IS NOT NULL THEN obstacle
                     WHEN c.relrowsecurity AND row_security_active(c.oid) THEN 'row-level security'
                     WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
-                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
 
-    private static final String LOCKED = "55P03";
+    static final String LOCKED = "55P03";
     private static final String OPTIONS = " WITH (publish_via_partition_root = true)";
 
     /** @param obstacle empty if the table may be published */
     private record Table(
-            String oid, String sql, boolean isPublished, String definition, String obstacle, boolean isOwn) {}
+            String oid,
+            String sql,
+            boolean isPublished,
+            String definition,
+            String obstacle,
+            boolean isOwn,
+            String key) {}
 
     private final Queries sql;
     private final String name;
@@ -105,7 +114,7 @@ final class Publication {
         tables.forEach((key, table) -> versions.put(
                 key,
                 new TableVersion(
-                        table.oid(),
+                        table.oid() + " " + table.key(),
                         table.definition(),
                         !table.obstacle().isEmpty() ? table.obstacle() : table.isPublished() ? null : missing)));
         return versions;
@@ -124,7 +133,8 @@ final class Publication {
                                     !row.get(4).isEmpty(),
                                     row.get(5),
                                     row.get(6),
-                                    !row.get(7).isEmpty())));
+                                    !row.get(7).isEmpty(),
+                                    row.get(8))));
             snapshot = present;
         }
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source.log.postgres;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
+import dev.millrace.rows.Printable;
 import java.sql.SQLException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -72,12 +73,11 @@ final class Requirements {
 
     /** A new slot waits for all transactions that have written. */
     static void warnOfOpenTransactions(Queries sql) throws SQLException {
-        List<String> processes = sql.column(
-                "SELECT pid FROM pg_stat_activity WHERE backend_xid IS NOT NULL AND xact_start < now() - INTERVAL '2 s'");
-        if (!processes.isEmpty()) {
-            LOG.warn(
-                    "The first load waits for the open transactions of the processes {} in pg_stat_activity.",
-                    processes);
+        List<String> open = sql.column("""
+                SELECT 'process ' || pid FROM pg_stat_activity WHERE backend_xid IS NOT NULL AND xact_start < now() - INTERVAL '2 s'
+                UNION ALL SELECT 'prepared ' || quote_literal(gid) FROM pg_prepared_xacts WHERE prepared < now() - INTERVAL '2 s'""");
+        if (!open.isEmpty()) {
+            LOG.warn("The first load waits for the end of these transactions: {}", Printable.line(open.toString()));
         }
     }
 }
