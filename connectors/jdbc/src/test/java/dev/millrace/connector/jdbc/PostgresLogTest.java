@@ -414,6 +414,17 @@ class PostgresLogTest extends SourceFixture {
     }
 
     @Test
+    void a_renamed_mirror_warns_of_its_former_slot() {
+        run();
+        stop();
+        String former = slot();
+        source.set("name=store").offsets.clear();
+        run();
+
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + former));
+    }
+
+    @Test
     void on_kafka_connect_changes_arrive_and_a_truncation_stops_the_task() {
         source.settings.remove(Mirror.COMPARISON);
         source.set("exactly.once.support=required").start();

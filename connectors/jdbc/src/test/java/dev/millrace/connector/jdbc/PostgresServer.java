@@ -38,7 +38,6 @@ public final class PostgresServer {
                         .setServerConfig("unix_socket_directories", "")
                         .setServerConfig("wal_level", "logical")
                         .setServerConfig("max_replication_slots", "20")
-                        .setServerConfig("max_prepared_transactions", "2")
                         .setLocaleConfig("locale", "C")
                         .start();
             } catch (IOException e) {

@@ -172,6 +172,7 @@ public final class PostgresLog implements ChangeLog {
             throw new NoLogException("the user may not publish tables; as their owner, run: "
                     + open.publication().creation());
         }
+        Requirements.warnOfUnreadSlots(open.sql());
         Requirements.warnOfOpenTransactions(open.sql());
         open.replication().run("SET lock_timeout = 0");
         ReplicationSlotInfo slot;
@@ -305,9 +306,7 @@ public final class PostgresLog implements ChangeLog {
         } catch (SQLException e) {
             throw new ConnectException("The mirror's replication slot may still keep the database's log ("
                     + config.explain(e) + "); "
-                    + (name == null
-                            ? "look for it in pg_replication_slots"
-                            : "run: SELECT pg_drop_replication_slot('" + name + "'); DROP PUBLICATION " + name + ";"));
+                    + (name == null ? "look for it in pg_replication_slots" : "run: " + Slot.removal(name)));
         }
     }
 

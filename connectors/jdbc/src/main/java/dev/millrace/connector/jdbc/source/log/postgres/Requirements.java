@@ -71,6 +71,17 @@ final class Requirements {
                                 + "); connect to it without a pooler.");
     }
 
+    /** A pipeline with another name, or a copy with other arguments, leaves its earlier slot behind. */
+    static void warnOfUnreadSlots(Queries sql) throws SQLException {
+        for (String slot : sql.column(
+                "SELECT slot_name FROM pg_replication_slots WHERE slot_name ~ '^millrace_' AND NOT active AND database = current_database()")) {
+            LOG.warn(
+                    "The database also keeps its log for the slot {}, which nobody reads now; if its mirror is gone, run: {}",
+                    slot,
+                    Slot.removal(slot));
+        }
+    }
+
     /** A new slot waits for all transactions that have written. */
     static void warnOfOpenTransactions(Queries sql) throws SQLException {
         List<String> open = sql.column("""

@@ -73,6 +73,11 @@ record Slot(Queries sql, String name) {
         return Long.parseLong(bytes);
     }
 
+    /** Returns the statements that remove a slot and its publication. */
+    static String removal(String name) {
+        return "SELECT pg_drop_replication_slot('" + name + "'); DROP PUBLICATION " + name + ";";
+    }
+
     void drop() throws SQLException {
         sql.run(
                 "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()",
