@@ -4,11 +4,13 @@ import static dev.millrace.connector.jdbc.Copy.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.jdbc.definition.Engine;
 import org.apache.kafka.connect.data.Schema;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class PostgresDescribedCopyTest extends DescribedCopySuite {
@@ -212,6 +214,35 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
         assertThat(rows("select collation_name from information_schema.attributes"))
                 .containsExactly("POSIX");
         assertThat(copy.warnings.lines()).singleElement().asString().contains("stage", "another definition");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id integer", "added smallint", "n integer"})
+    void a_column_stays_the_sinks_own_if_its_task_dies_right_after_the_statement(String column) {
+        copy.write();
+        Engine.execute(copy.to, """
+                create function die() returns trigger language plpgsql as $$ begin
+                  if '%s' in (select attname || ' ' || format_type(atttypid, null) from pg_attribute where attrelid = to_regclass('t'))
+                  then raise undefined_object using message = 'dies'; end if;
+                  return null; end $$;
+                create trigger die before insert or update or delete on %s execute function die()""".formatted(
+                        column,
+                        rows("select tablename from pg_tables where schemaname = 'public'")
+                                .get(0)));
+        copy.source.set("poll.interval.ms=10");
+        source("create table t (id int primary key, n smallint);\ninsert into t values (1, 1)");
+        copy.read();
+        source("alter table t add added smallint;\ninsert into t values (2, 2, 2)");
+        copy.read();
+        source("alter table t alter n type int;\ninsert into t values (3, 70000, 3)");
+        assertThatThrownBy(copy::run).hasMessageContaining("dies");
+        Engine.execute(copy.to, "drop function die cascade");
+        source(
+                "alter table t alter n type bigint, alter added type bigint;\ninsert into t values (4, 5000000000, 5000000000)");
+
+        copy.run();
+
+        assertThat(rows("select n + added from t where id = 4")).containsExactly("10000000000");
     }
 
     @Test

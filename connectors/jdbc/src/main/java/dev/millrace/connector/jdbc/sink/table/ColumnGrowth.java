@@ -12,11 +12,13 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -155,6 +157,40 @@ public final class ColumnGrowth {
         notes.own().stream().filter(note -> note.name().equals(table)).forEach(note -> onMade(note, column, List.of()));
     }
 
+    /** Gives the announced columns of a table the types that they have got, after a failed statement or a task that has died. */
+    void settle(TableName name) {
+        for (TableNote note : List.copyOf(notes.own())) {
+            Made made = note.name().equals(name) ? note.made() : null;
+            boolean isOpen = made != null
+                    && made.columns().stream().anyMatch(column -> column.type().equals(MadeColumn.ANNOUNCED));
+            Catalog.Table table = isOpen ? statements.find(name) : null;
+            if (made == null || table == null) {
+                continue;
+            }
+            List<MadeColumn> columns = new ArrayList<>();
+            for (MadeColumn column : made.columns()) {
+                TableColumn present = table.columns().get(column.name());
+                if (!column.type().equals(MadeColumn.ANNOUNCED)) {
+                    columns.add(column);
+                } else if (present != null) {
+                    columns.add(column.with(present.type().name()));
+                }
+            }
+            String id = made.id().isEmpty()
+                    ? statements.database().call(handle -> engine.tableId(handle, name))
+                    : made.id();
+            notes.put(new TableNote(
+                    note.origin(),
+                    table.name().parts(),
+                    note.prepared(),
+                    note.filled(),
+                    new Made(id, columns, made.types()),
+                    note.pending(),
+                    note.added()));
+            forget();
+        }
+    }
+
     /** Widens a column if that helps. Returns whether the row is to be made again. */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
@@ -212,6 +248,7 @@ public final class ColumnGrowth {
 
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {
         String name = Printable.line(column.name());
+        Optional.ofNullable(made(table, column)).ifPresent(made -> onMade(table, made.with(MadeColumn.ANNOUNCED)));
         JdbiException refusal = statements.attempt(handle -> engine.widen(handle, table, column, type));
         // The columns of a foreign key must have one type, and their tables grow one after the other.
         if (refusal != null && new Suspension(statements, notes).suspendOnColumn(table, column.name())) {
@@ -222,6 +259,7 @@ public final class ColumnGrowth {
             refusal = statements.attempt(handle -> engine.widen(handle, table, column, indexed));
         }
         if (refusal != null) {
+            settle(table);
             LOG.warn(
                     "Column '{}' of table {} can't grow to hold a new value; widen it by hand: {}",
                     name,

@@ -6,7 +6,6 @@ import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.PlainDefault;
 import dev.millrace.connector.jdbc.sql.Column;
-import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -255,6 +255,7 @@ public final class DescribedTables {
     /** Takes note of a table that exists, before its first row. */
     public void onFound(TableName wanted, SinkRecord record, Catalog.Table table) throws ValueException {
         DefinedTable defined = definedIn(record);
+        Optional.ofNullable(notes.of(wanted)).ifPresent(known -> growth.settle(known.name()));
         TableNote note = notes.of(wanted);
         if (note == null
                 || !note.name().equals(table.name())
@@ -320,17 +321,30 @@ public final class DescribedTables {
                 ? new TableNote.Pending("", List.of(), List.of(), List.of())
                 : creation.pending(sequences(defined));
         // A task that dies now leaves a table that the next one completes.
-        Runnable announce = () -> notes.put(new TableNote(origin, parts, false, false, null, pending.get(), null));
+        Runnable announce = () -> notes.put(new TableNote(
+                origin,
+                parts,
+                false,
+                false,
+                new TableNote.Made(
+                        "",
+                        table.columns().stream()
+                                .map(column -> announced(column.name(), defined))
+                                .toList(),
+                        creation == null ? List.of() : creation.createdTypes()),
+                pending.get(),
+                null));
         if (creation == null || !creation.create(announce)) {
+            announce.run();
             createPlain(wanted, plain);
         }
         Catalog.Table created = statements.find(table.name());
         if (created != null) {
-            Map<String, ColumnDefinition> own = ownColumns(defined);
             TableNote.Made made = new TableNote.Made(
                     statements.database().call(handle -> engine.tableId(handle, created.name())),
                     created.columns().values().stream()
-                            .map(column -> madeColumn(column, defined, own))
+                            .map(column -> announced(column.name(), defined)
+                                    .with(column.type().name()))
                             .toList(),
                     creation == null ? List.of() : creation.createdTypes());
             notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get(), null));
@@ -361,15 +375,17 @@ public final class DescribedTables {
         DefinedTable defined = definedIn(record);
         ColumnDefinition definition = defined == null ? null : defined.columns().get(column.name());
         List<String> types = definition != null && isOwn(defined) ? statements.createTypes(definition) : List.of();
-        if (!separation().finish(table, column.name())
-                && (definition == null || !addDefined(table, column, definition, isOwn(defined)))) {
-            plain.run();
-        }
         TableNote note = notes.of(wanted);
-        Catalog.Table changed = statements.find(table);
-        TableColumn added = changed == null ? null : changed.columns().get(column.name());
-        if (note != null && added != null) {
-            growth.onMade(note, madeColumn(added, defined, ownColumns(defined)), types);
+        if (note != null) {
+            growth.onMade(note, announced(column.name(), defined), types);
+        }
+        try {
+            if (!separation().finish(table, column.name())
+                    && (definition == null || !addDefined(table, column, definition, isOwn(defined)))) {
+                plain.run();
+            }
+        } finally {
+            growth.settle(table);
         }
     }
 
@@ -386,14 +402,13 @@ public final class DescribedTables {
                                 == null);
     }
 
-    private static TableNote.MadeColumn madeColumn(
-            TableColumn column, @Nullable DefinedTable defined, Map<String, ColumnDefinition> own) {
-        ColumnDefinition definition = own.get(column.name());
+    private TableNote.MadeColumn announced(String column, @Nullable DefinedTable defined) {
+        ColumnDefinition definition = ownColumns(defined).get(column);
         ColumnDefinition ofAnyEngine =
-                defined == null ? null : defined.columns().get(column.name());
+                defined == null ? null : defined.columns().get(column);
         return new TableNote.MadeColumn(
-                column.name(),
-                column.type().name(),
+                column,
+                TableNote.MadeColumn.ANNOUNCED,
                 definition == null ? "" : definition.type(),
                 ofAnyEngine == null ? "" : ofAnyEngine.type());
     }

@@ -58,7 +58,15 @@ public record TableNote(
      * @param sourceType that of its definition, if the source is of the same engine
      * @param followed the last known type in its source, of any engine; empty after it has grown
      */
-    public record MadeColumn(String name, String type, String sourceType, String followed) {}
+    public record MadeColumn(String name, String type, String sourceType, String followed) {
+
+        /** The type while a statement makes or changes the column. Most databases can't commit that with the note. */
+        static final String ANNOUNCED = "";
+
+        MadeColumn with(String otherType) {
+            return new MadeColumn(name, otherType, sourceType, followed);
+        }
+    }
 
     /**
      * The work after the load.
