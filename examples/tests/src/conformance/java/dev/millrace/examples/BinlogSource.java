@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jdbi.v3.core.Jdbi;
 
-/** A server of MariaDB or MySQL. */
+/** A server of MariaDB or MySQL. It syncs its commits: after the crash of any other, a mirror reads all tables again. */
 final class BinlogSource implements SourceServer {
 
     private final Terminal terminal;
@@ -19,8 +19,8 @@ final class BinlogSource implements SourceServer {
     private BinlogSource(Terminal terminal, String program) throws IOException {
         this.terminal = terminal;
         this.command = program
-                + " --bind-address=127.0.0.1 --socket=socket --server-id=1 --log-bin=binlog --binlog-row-metadata=FULL"
-                + " --max-binlog-size=4M --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 --character-set-server=utf8mb4 --port="
+                + " --bind-address=127.0.0.1 --socket=socket --server-id=1 --log-bin=binlog"
+                + " --max-binlog-size=4M --sync-binlog=1 --character-set-server=utf8mb4 --port="
                 + port;
         start();
         Jdbi.create(url("")).useHandle(handle -> handle.execute("CREATE DATABASE shop"));
