@@ -26,6 +26,7 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private static final long SEND_RETRY_MS = 100;
     private static final long READ_RETRY_MS = 1_000;
+    private static final long LOG_RETRY_MS = 5_000;
     private static final long WAIT_MS_MAX = 1_000;
 
     /** @param runId a text that no other run of the task has, and that sorts after theirs */
@@ -45,6 +46,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     private long nextStartMs = Long.MIN_VALUE;
     private boolean isEqual;
     private boolean hasBeenEqual;
+    private boolean hasFollowed;
     private long keysMade;
 
     public WorkerMirrorTask(
@@ -138,13 +140,20 @@ public final class WorkerMirrorTask implements WorkerTask {
                 || e.getCause() instanceof RetriableException
                 || e instanceof org.apache.kafka.common.errors.RetriableException;
         String badTopic = passes ? null : conversion.failedTopic();
-        // The input of a mirror that has worked may be in the middle of its replacement.
-        if (!passes && badTopic == null && !(schedule.follows() && hasBeenEqual)) {
+        // The input of a mirror that has worked may be in the middle of its replacement, or its database may be away.
+        boolean hasWorked = hasBeenEqual || (hasFollowed && relay == null);
+        if (!passes && badTopic == null && !(schedule.follows() && hasWorked)) {
             throw e;
+        }
+        long nextMs = schedule.nextStartMs(roundStartMs, nowMs);
+        if (passes || badTopic != null) {
+            nextMs = nowMs + READ_RETRY_MS;
+        } else if (hasFollowed && counters.ledger().compared() == 0) {
+            nextMs = nowMs + LOG_RETRY_MS; // The database keeps its log meanwhile.
         }
         counters.waitAfter(Failures.reason(e));
         LOG.info("The source will be read again: task={} error={}", settings.id(), e.toString());
-        end(passes || badTopic != null ? nowMs + READ_RETRY_MS : schedule.nextStartMs(roundStartMs, nowMs));
+        end(nextMs);
         if (badTopic != null) {
             // The log keeps a bad row after its correction, so its table is read instead.
             ports.outbox()
@@ -169,6 +178,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             if (record.topic() != null) {
                 conversion.addRow(record, reading);
             } else if (MirrorSignal.of(record) == MirrorSignal.FOLLOW) {
+                hasFollowed = true;
                 conversion.begin(true);
                 relay = new LogRelay(ports.work(), conversion, ports.outbox().offsets(), records, ports.outbox());
             } else {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,29 @@ class MirrorSlotIT {
             server.close();
             assertThat(terminal.run("bin/millrace delete replica" + url))
                     .contains("pg_drop_replication_slot", "DROP PUBLICATION");
+        }
+    }
+
+    @Test
+    void the_slot_is_read_soon_after_an_outage_however_long_the_pause_of_comparisons() throws IOException {
+        try (var terminal = new Terminal(folder);
+                var server = new PostgresSource(terminal, PostgresSource.RELEASE_15);
+                Handle shop = Jdbi.open(server.url())) {
+            prepare(server);
+            shop.execute("CREATE ROLE etl LOGIN SUPERUSER");
+            write("shop: {url: '" + server.url().replace("user=postgres", "user=etl")
+                    + "', mirror: true, follow: true, every: 1h}");
+            terminal.start("bin/millrace run replica.yaml");
+            awaitOrders(1);
+            shop.execute("ALTER ROLE etl NOLOGIN");
+            shop.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'etl'");
+            await().untilAsserted(() -> assertThat(folder.resolve("data/replica/millrace.log"))
+                    .content()
+                    .contains("can't connect: wrong user"));
+
+            shop.execute("ALTER ROLE etl LOGIN; INSERT INTO orders VALUES (2)");
+
+            awaitOrders(2);
         }
     }
 
