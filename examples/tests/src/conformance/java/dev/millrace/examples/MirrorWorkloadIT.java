@@ -181,6 +181,7 @@ class MirrorWorkloadIT {
             pass(ROUND_SECONDS / 2);
         });
         if (round % ROUNDS_PER_RESTART == 0) {
+            waiting().until(nodes::haveStarted);
             boolean crash = random.nextBoolean();
             note(crash ? "crash of the source" : "restart of the source");
             source.restart(crash);

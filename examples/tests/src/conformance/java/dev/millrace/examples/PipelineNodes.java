@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 /** The processes of a pipeline: one {@code run}, or the nodes of a cluster. Their terminal ends them. */
 final class PipelineNodes {
 
+    private static final String STARTING = "# The node is starting: ";
+
     private final Terminal terminal;
     private final int firstPort;
     private final List<String> lines = new ArrayList<>();
@@ -65,6 +67,11 @@ final class PipelineNodes {
         nodes.set(node, terminal.start(lines.get(node)));
     }
 
+    /** A run that starts without its source refuses its pipeline. It serves HTTP only after that check. */
+    boolean haveStarted() {
+        return IntStream.range(0, nodes.size()).noneMatch(node -> metrics(node).startsWith(STARTING));
+    }
+
     void requireAlive() throws IOException {
         for (Command node : nodes) {
             if (!node.process().isAlive()) {
@@ -87,7 +94,7 @@ final class PipelineNodes {
                 URI.create("http://" + address(node, 1) + "/metrics").toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            return "# The node is starting: " + e;
+            return STARTING + e;
         }
     }
 
