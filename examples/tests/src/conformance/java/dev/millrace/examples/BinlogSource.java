@@ -42,8 +42,10 @@ final class BinlogSource implements SourceServer {
 
     private static String inNewFolder(Terminal terminal, Path program) throws IOException {
         assumeTrue(Files.isExecutable(program), "no " + program + ": .ci/run installs it");
+        // A starting server deletes the temporary tables in its folder, also those of others.
         return program + " --no-defaults --user=" + System.getProperty("user.name") + " --datadir="
-                + Files.createDirectory(terminal.resolve("source"));
+                + Files.createDirectory(terminal.resolve("source")) + " --tmpdir="
+                + Files.createDirectory(terminal.resolve("source-tmp"));
     }
 
     private void start() throws IOException {

@@ -120,6 +120,8 @@ record ServerProcess(String scheme, int port, Process process, Callable<ServerPr
                 List.of(
                         "--no-defaults",
                         "--user=" + System.getProperty("user.name"),
+                        // A starting server deletes the temporary tables in this folder, also those of others.
+                        "--tmpdir=" + folder,
                         "--datadir=" + folder.resolve("data")));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
