@@ -61,6 +61,10 @@ class PipelinesTest extends BrowserCase {
                     query: >-
                       SELECT DATEADD(DAY, x, DATE '2026-01-01') AS began, 'bar' || MOD(x, 2) AS name, x AS total FROM SYSTEM_RANGE(1, 6)
                 """.formatted(PASSWORD)));
+        // The console may still have its list of an earlier test.
+        browser.until(() -> assertThat(
+                        server.get("/console/api/pipelines/graph?name=graph").statusCode())
+                .isEqualTo(200));
     }
 
     @AfterAll

@@ -70,6 +70,7 @@ final class Server implements AutoCloseable {
                                 "listeners=PLAINTEXT://127.0.0.1:0",
                                 "http.listeners=http://127.0.0.1:0",
                                 "connect.config.providers=file",
+                                "log.retention.check.interval.ms=86400000", // Tests send records of 1970.
                                 "connect.ssl.key.password=" + SECRET + "-worker",
                                 "connect.value.converter.basic.auth.user.info=ada:" + SECRET + "-registry",
                                 "ssl.keystore.password=" + SECRET + "-broker",
