@@ -178,6 +178,8 @@ public final class LogRelay {
             case COMPARE -> {
                 Round read = Objects.requireNonNull(round);
                 read.include(topics);
+                read.leaveGroupOpen();
+                isInTransaction = true;
                 urgent.add(read::step);
                 urgent.add(() -> {
                     endRound();

@@ -72,6 +72,7 @@ public final class Round {
     private @Nullable Table last;
     private long compared;
     private long sent;
+    private boolean endsGroup = true;
 
     /** @param kind the signal that begins such a reading */
     public Round(
@@ -125,6 +126,11 @@ public final class Round {
     /** Shows each row and tombstone that is sent. */
     void listen(Consumer<ProducerRecord<byte[], byte[]>> sentRecords) {
         listener = sentRecords;
+    }
+
+    /** Lets the next changes join the group of the differences. */
+    void leaveGroupOpen() {
+        endsGroup = false;
     }
 
     /** Adds topics, whether they get rows or not. */
@@ -188,7 +194,7 @@ public final class Round {
                 tables.remove(table.snapshot.topic());
             }
         }
-        if (tables.isEmpty() || sent >= GROUP_RECORDS_MAX) {
+        if ((tables.isEmpty() && endsGroup) || sent >= GROUP_RECORDS_MAX) {
             out.endGroup();
         }
         return !tables.isEmpty();

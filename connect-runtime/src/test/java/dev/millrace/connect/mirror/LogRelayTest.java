@@ -120,7 +120,8 @@ class LogRelayTest {
         take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE);
         take(change(1, "b"), MirrorSignal.COMMIT);
 
-        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("[ 1=a ]");
+        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("[ 1=a");
+        assertThat(take(change(2, "c"), MirrorSignal.COMMIT)).isEqualTo("2=c ]");
     }
 
     @Test

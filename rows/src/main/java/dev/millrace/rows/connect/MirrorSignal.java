@@ -26,7 +26,7 @@ public enum MirrorSignal {
     READ_ON,
     /** Stores its offset if the reading's rows so far are sent, as those of a new topic are. */
     PROGRESS,
-    /** Ends the reading. The next record waits for the comparison. */
+    /** Ends the reading. The next record waits for the comparison, whose group ends at the next {@link #COMMIT}. */
     COMPARE,
     /** Ends the reading. Later changes go on, and its offset is stored after the comparison. */
     COMPARE_ASIDE,
