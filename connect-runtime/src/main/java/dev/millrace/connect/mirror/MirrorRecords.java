@@ -8,6 +8,7 @@ import dev.millrace.rows.json.SchemaHeader;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -40,11 +41,17 @@ public final class MirrorRecords {
         this.newKey = newKey;
     }
 
-    /** @param partition that of the key's last record, behind which the row must stay; null for a new key */
+    /**
+     * Marks a row as this mirror's, in place if it can.
+     *
+     * @param partition that of the key's last record, behind which the row must stay; null for a new key
+     */
     public ProducerRecord<byte[], byte[]> row(ProducerRecord<byte[], byte[]> row, @Nullable Integer partition) {
         ProducerRecord<byte[], byte[]> keyed = row.key() == null ? newKey.apply(row.topic()) : row;
-        var record =
-                new ProducerRecord<>(row.topic(), partition, row.timestamp(), keyed.key(), row.value(), row.headers());
+        var record = row.key() != null && Objects.equals(partition, row.partition())
+                ? row
+                : new ProducerRecord<>(
+                        row.topic(), partition, row.timestamp(), keyed.key(), row.value(), row.headers());
         record.headers().add(owner);
         if (row.key() == null) {
             keyed.headers().forEach(record.headers()::add);
@@ -58,7 +65,8 @@ public final class MirrorRecords {
     /** Marks a record from a log as this mirror's. */
     ProducerRecord<byte[], byte[]> change(ProducerRecord<byte[], byte[]> record) {
         record.headers().add(owner);
-        if (record.headers().lastHeader(Mirror.REPLACES) != null) {
+        Header replaces = record.headers().lastHeader(Mirror.REPLACES);
+        if (replaces != null && !names(replaces, record.topic())) {
             // Whatever the converter of headers has made of it.
             record.headers()
                     .remove(Mirror.REPLACES)

@@ -1,9 +1,6 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.MirrorRecords;
-import dev.millrace.rows.connect.KeyColumn;
-import dev.millrace.rows.json.SchemaHeader;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -14,12 +11,10 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.ConnectHeaders;
-import org.apache.kafka.connect.header.Header;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.Converter;
 import org.apache.kafka.connect.storage.HeaderConverter;
-import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +25,11 @@ public final class Converters {
 
     private final Converter keys;
     private final Converter values;
-    private final HeaderConverter headers;
+    private final HeaderConversion headers;
     private final Class<?> keyClass;
     private final Class<?> valueClass;
     private final Class<?> headerClass;
 
-    private byte @Nullable [] lastHeaderBytes;
-    private @Nullable SchemaAndValue lastHeaderText;
     private RecordHeaders outgoing = new RecordHeaders();
 
     private final Function<ConnectRecord<?>, Headers> headersOut = this::headersOut;
@@ -57,7 +50,7 @@ public final class Converters {
         this.headerClass = classOf.apply(headers);
         this.keys = keys;
         this.values = values;
-        this.headers = headers;
+        this.headers = new HeaderConversion(headers, headerClass);
     }
 
     ProducerRecord<byte[], byte[]> toBroker(SourceRecord record, ErrorHandler errors) throws RecordSkippedException {
@@ -122,14 +115,8 @@ public final class Converters {
     }
 
     private Headers headersOut(ConnectRecord<?> record) {
-        RecordHeaders result = new RecordHeaders();
-        for (Header header : record.headers()) {
-            result.add(
-                    header.key(),
-                    headers.fromConnectHeader(record.topic(), header.key(), header.schema(), header.value()));
-        }
-        outgoing = result;
-        return result;
+        outgoing = headers.toBroker(record);
+        return outgoing;
     }
 
     private byte @Nullable [] keyOut(ConnectRecord<?> record) {
@@ -158,27 +145,6 @@ public final class Converters {
     }
 
     private ConnectHeaders headersIn(ConsumerRecord<byte[], byte[]> record) {
-        ConnectHeaders result = new ConnectHeaders();
-        for (var header : record.headers()) {
-            if (!SchemaHeader.isNamed(header.key()) && !MirrorRecords.hides(header, record.topic())) {
-                result.add(header.key(), headerIn(record.topic(), header.key(), header.value()));
-            }
-        }
-        return result;
-    }
-
-    /** Each row of a table has the name of its key in a header, and the usual converter tries to parse it as each of its types. */
-    private SchemaAndValue headerIn(String topic, String name, byte @Nullable [] bytes) {
-        if (lastHeaderText != null && Arrays.equals(bytes, lastHeaderBytes)) {
-            return lastHeaderText;
-        }
-        SchemaAndValue read = headers.toConnectHeader(topic, name, bytes);
-        if (headerClass == SimpleHeaderConverter.class
-                && name.equals(KeyColumn.HEADER)
-                && read.value() instanceof String) {
-            lastHeaderBytes = bytes;
-            lastHeaderText = read;
-        }
-        return read;
+        return headers.fromBroker(record);
     }
 }

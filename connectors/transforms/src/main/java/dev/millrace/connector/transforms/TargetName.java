@@ -54,7 +54,8 @@ public final class TargetName<R extends ConnectRecord<R>> implements Transformat
                 record.key(),
                 record.valueSchema(),
                 record.value(),
-                record.timestamp());
+                record.timestamp(),
+                record.headers());
     }
 
     private String add(String topic) {
