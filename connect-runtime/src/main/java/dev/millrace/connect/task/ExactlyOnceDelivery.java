@@ -39,8 +39,11 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** Bounds the heap that the polls of one transaction take in the producer while the broker is slow. */
     static final long UNFLUSHED_BYTES_MAX = 2 << 20;
 
-    /** Each topic takes a whole batch of the producer's buffer, however few its records are, and the producer keeps that memory. */
-    private static final int UNFLUSHED_TOPICS_MAX = 4;
+    /**
+     * Each topic takes a whole batch of the producer's buffer, however few its records are, and the producer keeps that memory. Later polls
+     * may add so many topics to those of the first.
+     */
+    private static final int FURTHER_TOPICS_MAX = 3;
 
     /** The producer's objects for a record under way. */
     private static final int RECORD_OVERHEAD_BYTES = 128;
@@ -60,6 +63,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     private int lettersSent;
     private long uncommitted;
     private long unflushedBytes;
+    private int firstPollTopics;
     private long lastCommitMs;
     private long nextIdleHookMs;
 
@@ -181,7 +185,10 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     /** Ends a batch and leaves the transaction open for the next one. */
     void hold() {
         offsets.detach();
-        if (unflushedBytes >= UNFLUSHED_BYTES_MAX || unflushedTopics.size() >= UNFLUSHED_TOPICS_MAX) {
+        if (firstPollTopics == 0) {
+            firstPollTopics = unflushedTopics.size();
+        }
+        if (unflushedBytes >= UNFLUSHED_BYTES_MAX || unflushedTopics.size() >= firstPollTopics + FURTHER_TOPICS_MAX) {
             flush();
         }
     }
@@ -190,6 +197,7 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
         producer.flush();
         unflushedBytes = 0;
         unflushedTopics.clear();
+        firstPollTopics = 0;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.connect.data.Schema;
@@ -286,6 +287,23 @@ class GroupedPollsTest {
 
             assertThat(commits()).containsExactly(1_000);
             assertThat(harness.producer.transactionAborted()).isTrue();
+        }
+
+        @Test
+        void waits_for_the_broker_only_when_polls_bring_further_topics() {
+            poll(() -> records(100, "v".repeat((int) ExactlyOnceDelivery.UNFLUSHED_BYTES_MAX / 100)));
+            harness.producer.flushException = new IllegalStateException("flushed");
+            poll(() -> inTopics(5));
+            poll(() -> inTopics(5));
+
+            assertThatThrownBy(() -> poll(() -> inTopics(8))).hasMessage("flushed");
+        }
+
+        private List<SourceRecord> inTopics(int count) {
+            return IntStream.range(0, 100)
+                    .mapToObj(i -> new SourceRecord(
+                            ScriptedSource.PARTITION, offset, "t" + i % count, Schema.STRING_SCHEMA, "v"))
+                    .toList();
         }
 
         @Test
