@@ -96,9 +96,11 @@ final class HealthWatch {
         long sinceMs = thread.busySinceMs();
         boolean starts = thread.state() == RunState.UNASSIGNED;
         Vitals.Call call = starts ? Vitals.Call.START : thread.vitals().call();
-        boolean overdue = nowMs - sinceMs >= (starts ? START_MS_MAX : HealthState.STALL_MS);
+        if (nowMs - sinceMs < (starts ? START_MS_MAX : HealthState.STALL_MS)) {
+            return null;
+        }
         boolean isExpected = (call == Vitals.Call.POLL && thread.sleeps())
                 || (call == Vitals.Call.PLUGIN && thread.vitals().doesLongWork());
-        return overdue && !isExpected ? new Standstill(call.cause(), sinceMs) : null;
+        return isExpected ? null : new Standstill(call.cause(), sinceMs);
     }
 }

@@ -158,7 +158,7 @@ final class DataDirectory implements AutoCloseable {
     void requireRoom() {
         Path probe = directory.resolve(".millrace-room");
         try {
-            if (Files.getFileStore(directory).getUsableSpace() >= ROOM_BYTES_MIN) {
+            if (directory.toFile().getUsableSpace() >= ROOM_BYTES_MIN) {
                 return;
             }
             try {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,11 @@ final class RunServerConfig {
             }
             if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
+            } else {
+                // A consumer's heartbeat thread wakes up that often.
+                settings.put(
+                        "connect.consumer.retry.backoff.ms",
+                        Long.toString(CommonClientConfigs.DEFAULT_RETRY_BACKOFF_MS));
             }
         }
         String providers = providersOf(part.configs().values());
