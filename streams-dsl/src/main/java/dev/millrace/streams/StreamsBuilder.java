@@ -85,7 +85,7 @@ public final class StreamsBuilder {
         return TypedSources.table(graph, topic, keyClass, valueClass, consumed, materialized);
     }
 
-    /** Reads a topic as a table whose keys are a part of the values. The topic needs no keys, and must have no tombstones. */
+    /** Reads a topic as a table whose keys are a part of the values. The topic needs no keys. A tombstone fails, unless that part is its source's key column. */
     public <K, V> KTable<K, V> table(String topic, Class<V> valueClass, Function<? super V, ? extends K> key) {
         return table(topic, valueClass, key, Consumed.with(null, null), Materialized.with(null, null));
     }

@@ -10,6 +10,7 @@ import dev.millrace.streams.processor.ProcessorSupplier;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,18 @@ public sealed interface StreamStep extends Step {
 
     record Map(KeyValueMapper<Object, Object, KeyValue<?, ?>> mapper) implements StreamStep {}
 
-    record SelectKey(KeyValueMapper<Object, Object, Object> mapper) implements StreamStep {}
+    /** @param ofTombstone takes the mapper's place for a record without a value */
+    record SelectKey(
+            KeyValueMapper<Object, Object, Object> mapper,
+            @Nullable KeyOfTombstone ofTombstone) implements StreamStep {
+        public SelectKey(KeyValueMapper<Object, Object, Object> mapper) {
+            this(mapper, null);
+        }
+    }
+
+    interface KeyOfTombstone {
+        Object apply(@Nullable Object key, @Nullable Headers headers);
+    }
 
     record MapValues(ValueMapperWithKey<Object, Object, Object> mapper) implements StreamStep {}
 

@@ -3,7 +3,6 @@ package dev.millrace.streams.stage;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.GlobalKTable;
-import dev.millrace.streams.kstream.KeyValueMapper;
 import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.TimestampExtractor;
 import dev.millrace.streams.plan.PlanNode;
@@ -46,7 +45,7 @@ record GlobalTableStage<K, V>(
             TopologyGraph graph,
             String topic,
             Consumed<S, V> consumed,
-            KeyValueMapper<S, V, K> keys,
+            StreamStep.SelectKey keys,
             @Nullable Class<?> keyClass,
             @Nullable String storeName) {
         String name = topic + "-global";
@@ -57,8 +56,7 @@ record GlobalTableStage<K, V>(
         PlanNode source = graph.add(
                 name + "-source",
                 new Step.Source(List.of(topic), consumed.keySerde(), consumed.valueSerde(), ANY_TIME));
-        KeyValueMapper<Object, Object, Object> mapper = Erased.mapper(keys);
-        PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(mapper), source);
+        PlanNode keyed = graph.add(name + "-key", keys, source);
         var store = new StoreSpec(
                 storeName != null ? storeName : name,
                 InferredSerde.placeholder(),
@@ -68,7 +66,8 @@ record GlobalTableStage<K, V>(
                 Map.of(),
                 false,
                 keyClass == null ? "keys-of-values" : keyClass.getName() + "-" + KeyTypes.fingerprint(keyClass));
-        var table = new Step.GlobalTable(topic, store, keyClass == null ? value -> mapper.apply("", value) : null);
+        var table = new Step.GlobalTable(
+                topic, store, keyClass == null ? value -> keys.mapper().apply("", value) : null);
         return new GlobalTableStage<>(graph, graph.add(name, table, keyed), storeName);
     }
 

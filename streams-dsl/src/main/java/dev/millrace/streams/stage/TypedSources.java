@@ -49,7 +49,12 @@ public final class TypedSources {
             Function<? super V, ? extends K> keyOfValue,
             Consumed<K, V> consumed,
             Materialized<K, V> materialized) {
-        return table(graph, topic, withoutKeys(valueClass, consumed), materialized, valueKeys(topic, keyOfValue));
+        return table(
+                graph,
+                topic,
+                withoutKeys(valueClass, consumed),
+                materialized,
+                valueKeys(topic, valueClass, keyOfValue));
     }
 
     /** Starts a global table by the keys of a topic. */
@@ -74,30 +79,24 @@ public final class TypedSources {
             Materialized<K, V> materialized) {
         Consumed<String, V> read = withoutKeys(valueClass, Consumed.with(null, materialized.valueSerde()));
         return GlobalTableStage.addTyped(
-                graph, topic, read, valueKeys(topic, keyOfValue), null, materialized.storeName());
+                graph, topic, read, valueKeys(topic, valueClass, keyOfValue), null, materialized.storeName());
     }
 
-    private static <K, V> KeyValueMapper<K, V, K> topicKeys(String topic, Class<V> valueClass) {
-        return (key, value) -> {
+    private static StreamStep.SelectKey topicKeys(String topic, Class<?> valueClass) {
+        return new StreamStep.SelectKey((key, value) -> {
             if (key == null) {
                 throw new IllegalArgumentException("Topic '" + topic
                         + "' has a record without a key: name the key's component, as in table(topic, "
                         + valueClass.getSimpleName() + ".class, " + valueClass.getSimpleName() + "::id)");
             }
             return key;
-        };
+        });
     }
 
-    private static <K, V> KeyValueMapper<String, V, K> valueKeys(
-            String topic, Function<? super V, ? extends K> keyOfValue) {
-        return (key, value) -> {
-            if (value == null) {
-                throw new IllegalArgumentException(
-                        "Topic '" + topic + "' has a tombstone, which has no value to take the key from: "
-                                + "read the topic's keys, with table(topic, keyClass, valueClass)");
-            }
-            return keyOfValue.apply(value);
-        };
+    private static <V> StreamStep.SelectKey valueKeys(
+            String topic, Class<V> valueClass, Function<? super V, ?> keyOfValue) {
+        KeyValueMapper<String, V, Object> mapper = (key, value) -> keyOfValue.apply(value);
+        return new StreamStep.SelectKey(Erased.mapper(mapper), new DeletedKeys<>(topic, valueClass, keyOfValue));
     }
 
     private static <V> Consumed<String, V> withoutKeys(Class<V> valueClass, Consumed<?, V> consumed) {
@@ -134,7 +133,7 @@ public final class TypedSources {
             String topic,
             Consumed<S, V> consumed,
             Materialized<K, V> materialized,
-            KeyValueMapper<S, V, K> keys) {
+            StreamStep.SelectKey keys) {
         String name = consumed.name() != null ? consumed.name() : topic + "-table";
         if (consumed.name() == null && graph.hasOperator(name)) {
             throw new TopologyException("Topic '" + topic
@@ -143,7 +142,7 @@ public final class TypedSources {
         Materialized<K, V> kept =
                 Options.withSerdes(materialized, InferredSerde.placeholder(), InferredSerde.placeholder());
         PlanNode source = graph.typedSource(List.of(topic), consumed.withName(name + "-source"));
-        PlanNode keyed = graph.add(name + "-key", new StreamStep.SelectKey(Erased.mapper(keys)), source);
+        PlanNode keyed = graph.add(name + "-key", keys, source);
         PlanNode rows = graph.repartition(keyed, new Repartition(name, kept.keySerde(), kept.valueSerde(), null));
         graph.readFirst(rows);
         return TableStage.stored(graph, rows, name, kept.storeName() != null ? kept.storeName() : name, kept);

@@ -17,7 +17,7 @@ public final class StreamOperators {
         } else if (step instanceof StreamStep.Map map) {
             return new MapOperator(setup, map.mapper());
         } else if (step instanceof StreamStep.SelectKey select) {
-            return new SelectKeyOperator(setup, select.mapper());
+            return new SelectKeyOperator(setup, select);
         } else if (step instanceof StreamStep.MapValues map) {
             return new MapValuesOperator(setup, map.mapper());
         } else if (step instanceof StreamStep.MapAsync map) {

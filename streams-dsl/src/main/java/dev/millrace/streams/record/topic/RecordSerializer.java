@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes each key or value in the application's format, with the schema of its class. One thread only. */
 final class RecordSerializer<T> implements Serializer<T> {
 
-    /** The JDBC source names its key's column here. A job may have changed the key. */
-    private static final String KEY_COLUMN = "__key.column";
-
     private static final int ENCODERS_MAX = 1_000;
 
     /** Writes the values of one type to one topic. */
@@ -47,7 +44,8 @@ final class RecordSerializer<T> implements Serializer<T> {
         this.isKey = isKey;
         this.schemaHeader = SchemaHeader.name(isKey);
         this.staleHeaders = isKey
-                ? List.of(schemaHeader, WireFormat.KEY_HEADER, KEY_COLUMN)
+                // A job may have changed the key.
+                ? List.of(schemaHeader, WireFormat.KEY_HEADER, TypedSerde.KEY_COLUMN)
                 : List.of(schemaHeader, WireFormat.VALUE_HEADER);
     }
 

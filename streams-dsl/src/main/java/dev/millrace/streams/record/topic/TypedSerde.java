@@ -10,6 +10,9 @@ import org.apache.kafka.common.serialization.Serializer;
 /** Stands in a plan for the serde of a typed topic, which a task creates from the application's {@link TopicFormat}. */
 public record TypedSerde<T>(Class<T> type) implements Serde<T> {
 
+    /** The header in which a source names the column of its key. */
+    public static final String KEY_COLUMN = "__key.column";
+
     public TypedSerde {
         if (!type.isRecord() && !JavaTypes.isScalar(DeclaredType.of(type))) {
             throw new TopologyException("A topic can't be read as " + type.getTypeName()

@@ -8,7 +8,9 @@ import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.JoinWindows;
+import dev.millrace.streams.kstream.KeyValue;
 import dev.millrace.streams.kstream.TimeWindows;
+import dev.millrace.streams.testing.TestRecord;
 import dev.millrace.streams.testing.TopologyDriver;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -79,6 +81,46 @@ class TypedTopicsTest {
             var store = driver.<Long, Customer>getKeyValueStore("customers-table");
             assertThat(store.get(1L)).isNull();
             assertThat(store.get(2L)).isEqualTo(new Customer(2, "FR"));
+        }
+    }
+
+    private static void delete(TopologyDriver driver, String topic, long id) {
+        var tombstone = new TestRecord<String, String>(Long.toString(id), null, 0);
+        tombstone.headers().add("__key.column", new byte[] {'I', 'D'});
+        driver.createInputTopic(topic, new StringSerializer(), new StringSerializer())
+                .pipeInput(tombstone);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table", "global"})
+    void deletes_a_row_whose_key_from_the_value_is_the_key_column_of_its_source(String kind) {
+        if (kind.equals("table")) {
+            builder.table("orders", Order.class, Order::id);
+        } else {
+            builder.globalTable("orders", Order.class, Order::id);
+            builder.stream("in", Order.class).to("out");
+        }
+        try (var driver = driver(Map.of())) {
+            for (long id = 0; id < 3; id++) {
+                driver.createInputTopic("orders", Order.class)
+                        .pipeInput("" + id, new Order(id, 1, BigDecimal.ONE, NOON));
+            }
+            driver.crash();
+            delete(driver, "orders", 0);
+            delete(driver, "orders", 2);
+
+            assertThat(driver.<Long, Order>getKeyValueStore("orders-" + kind).all())
+                    .containsExactly(KeyValue.pair(1L, new Order(1, 1, BigDecimal.ONE, NOON)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void fails_at_a_tombstone_if_the_key_from_the_value_is_another_column(long id) {
+        builder.table("orders", Order.class, Order::customerId);
+        try (var driver = driver(Map.of())) {
+            assertThatThrownBy(() -> delete(driver, "orders", id))
+                    .hasMessageContaining("table(topic, keyClass, valueClass)");
         }
     }
 
