@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.whole.Corrections;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class SinkBatch {
     private final List<ConsumedRecord> records = new ArrayList<>();
     private final DeadOffsets dead;
     private final AcceptedOffsets acceptedOffsets;
+    private final Corrections corrections;
 
     SinkBatch(
             SinkTaskSettings settings,
@@ -27,7 +29,9 @@ final class SinkBatch {
             Converters converters,
             TopicsInUse topicsInUse,
             DeadOffsets dead,
-            AcceptedOffsets acceptedOffsets) {
+            AcceptedOffsets acceptedOffsets,
+            Corrections corrections) {
+        this.corrections = corrections;
         this.acceptedOffsets = acceptedOffsets;
         this.dead = dead;
         this.settings = settings;
@@ -47,7 +51,8 @@ final class SinkBatch {
             boolean first = ledger.onRead(position.offset());
             if (dead.hasLetter(partition, position)) {
                 ledger.onSetAside(position.offset());
-            } else if (((replay && outdated.contains(position.offset())) || !convert(position, replay, first))
+            } else if (((replay && outdated.contains(position.offset()))
+                            || !convert(partition, position, replay, first))
                     && first) {
                 ledger.onFiltered();
             }
@@ -55,7 +60,8 @@ final class SinkBatch {
     }
 
     /** Adds a record or gives it up. Returns false if it is dropped instead. */
-    private boolean convert(ConsumerRecord<byte[], byte[]> position, boolean replay, boolean first) {
+    private boolean convert(
+            TopicPartition partition, ConsumerRecord<byte[], byte[]> position, boolean replay, boolean first) {
         ConsumerRecord<byte[], byte[]> original = replay ? ReplayRecords.original(position) : position;
         if (original == null) {
             return false;
@@ -64,7 +70,8 @@ final class SinkBatch {
         errors.processing(original);
         try {
             SinkRecord transformed = transformations.apply(converters.fromBroker(original, errors), errors);
-            if (transformed == null) {
+            boolean isRow = transformed != null && transformed.value() != null && original.value() != null;
+            if (transformed == null || (isRow && corrections.isSuperseded(partition, position.offset()))) {
                 settings.counters().skip();
                 return false;
             }

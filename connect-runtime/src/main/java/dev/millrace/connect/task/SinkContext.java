@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.rows.connect.Mirror;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.IllegalWorkerStateException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ public final class SinkContext implements SinkTaskContext {
     private final @Nullable ErrantRecordReporter reporter;
     private final InstanceMetrics metrics;
     private final TopicIdLookup topicIds;
-    private final Set<String> mirroredTopics;
+    private final WholeTransactions whole;
     private final Map<TopicPartition, Long> rewinds = new HashMap<>();
     private final PausedPartitions pauses;
     private long timeoutMs = NO_TIMEOUT;
@@ -44,8 +46,8 @@ public final class SinkContext implements SinkTaskContext {
             @Nullable ErrantRecordReporter reporter,
             PluginMetrics metrics,
             TopicIdLookup topicIds,
-            Set<String> mirroredTopics) {
-        this.mirroredTopics = mirroredTopics;
+            WholeTransactions whole) {
+        this.whole = whole;
         this.topicIds = topicIds;
         this.config = Map.copyOf(config);
         this.consumer = consumer;
@@ -132,7 +134,14 @@ public final class SinkContext implements SinkTaskContext {
     /** See {@link Mirror#requestWholeTransactions}, which finds this method by reflection. */
     public Set<String> requestWholeTransactions() {
         wholeTransactions = true;
-        return mirroredTopics;
+        return whole.topics();
+    }
+
+    /** See {@link Mirror#awaitCorrection}, which finds this method by reflection. */
+    public boolean awaitCorrection(SinkRecord refused) {
+        return whole.awaitCorrection(
+                new TopicPartition(refused.originalTopic(), refused.originalKafkaPartition()),
+                refused.originalKafkaOffset());
     }
 
     boolean wantsWholeTransactions() {

@@ -4,8 +4,8 @@ import dev.millrace.connect.whole.WholeTransactions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
@@ -23,16 +23,13 @@ final class SinkInput implements WholeTransactions.Input {
 
     private final Consumer<byte[], byte[]> consumer;
     private final PausedPartitions pauses;
-    private final Supplier<Consumer<byte[], byte[]>> uncommittedReader;
+    private final SinkPorts ports;
     private @Nullable Consumer<byte[], byte[]> reader;
 
-    SinkInput(
-            Consumer<byte[], byte[]> consumer,
-            PausedPartitions pauses,
-            Supplier<Consumer<byte[], byte[]>> uncommittedReader) {
+    SinkInput(Consumer<byte[], byte[]> consumer, PausedPartitions pauses, SinkPorts ports) {
         this.consumer = consumer;
         this.pauses = pauses;
-        this.uncommittedReader = uncommittedReader;
+        this.ports = ports;
     }
 
     /** Returns a consumer's position without waiting for it. */
@@ -63,7 +60,7 @@ final class SinkInput implements WholeTransactions.Input {
     @Override
     public @Nullable Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions) {
         if (reader == null) {
-            reader = uncommittedReader.get();
+            reader = ports.uncommittedReader().get();
         }
         if (!reader.assignment().equals(partitions)) {
             reader.assign(partitions); // It keeps the leaders of assigned partitions only.
@@ -75,5 +72,14 @@ final class SinkInput implements WholeTransactions.Input {
             LOG.warn("The ends of the input are not known yet: error={}", e.toString());
             return null;
         }
+    }
+
+    @Override
+    public long read(
+            TopicPartition partition,
+            long offset,
+            long end,
+            java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> records) {
+        return ports.records().read(partition, offset, end, records);
     }
 }

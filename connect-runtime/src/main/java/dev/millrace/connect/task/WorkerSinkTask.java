@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.WholeTransactions;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,11 +75,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private boolean paused;
     private boolean stopped;
 
-    /** @param uncommittedReader creates a consumer without a group, if the task meets a mirror's transactions */
     public WorkerSinkTask(
             SinkTaskSettings settings,
             Consumer<byte[], byte[]> consumer,
-            Supplier<Consumer<byte[], byte[]>> uncommittedReader,
+            SinkPorts ports,
             Transformations<SinkRecord> transformations,
             Converters converters,
             TopicsInUse topicsInUse,
@@ -90,7 +89,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.transformations = transformations;
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
-        this.whole = new WholeTransactions(new SinkInput(consumer, pauses, uncommittedReader), HeldMemory.HEAP);
+        this.whole = new WholeTransactions(new SinkInput(consumer, pauses, ports), HeldMemory.HEAP);
         DeadOffsets dead = new DeadOffsets();
         this.offsets = new SinkOffsets(
                 settings.id(), consumer, dead, settings.counters().ledger(), whole);
@@ -103,9 +102,10 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 settings.reportsErrants() ? new ErrantRecordReporting(settings, converters) : null,
                 metrics,
                 settings.topicIds(),
-                whole.topics());
+                whole);
         this.instance = new SinkInstance(settings, context);
-        this.batch = new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets.accepted());
+        this.batch = new SinkBatch(
+                settings, transformations, converters, topicsInUse, dead, offsets.accepted(), whole.corrections());
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
         this.vitals = settings.counters().vitals();
     }
@@ -171,6 +171,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             deliver();
             rewind();
         }
+        lookForCorrection();
         if (subscription != null) {
             subscription.update(nowMs);
         }
@@ -194,6 +195,24 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             vitals.onBusy();
         }
         return 0;
+    }
+
+    private void lookForCorrection() {
+        Corrections.State state =
+                whole.corrections().step(settings.counters().ledger().inputEnd() != null);
+        if (state == Corrections.State.READING) {
+            context.timeout(0);
+        } else if (state == Corrections.State.FOUND) {
+            // The connector drops the records that it holds when it closes their partitions.
+            Set<TopicPartition> partitions = offsets.partitions();
+            Map<TopicPartition, OffsetAndMetadata> written = instance.task().preCommit(deliverable(partitions));
+            instance.task().close(partitions);
+            written.forEach((partition, next) -> seek(partition, next.offset()));
+            instance.task().open(partitions);
+            rewind();
+            redeliverAtMs = 0;
+            pauses.rest(paused);
+        }
     }
 
     private boolean poll(long nowMs) {
@@ -277,6 +296,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             return;
         }
         offsets.deliver();
+        whole.corrections().onAccepted();
         if (redeliverAtMs > 0) {
             redeliverAtMs = 0;
             pauses.rest(paused);
@@ -380,6 +400,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void commit(long nowMs) {
         lastCommitMs = nowMs;
         nextCommitMs = nowMs + settings.commitIntervalMs();
+        whole.corrections().onWritten(offsets.safe());
         Set<TopicPartition> partitions = offsets.partitions();
         Map<TopicPartition, OffsetAndMetadata> deliverable = deliverable(partitions);
         if (deliverable.isEmpty()) {

@@ -67,7 +67,7 @@ final class Lane {
     }
 
     /** Neighbours share their equal headers, which are most of a small record. */
-    void add(ConsumerRecord<byte[], byte[]> record) {
+    void add(ConsumerRecord<byte[], byte[]> record, Corrections corrections) {
         Header[] headers = record.headers().toArray();
         long size = length(record.key()) + length(record.value());
         boolean differs = headers.length != lastHeaders.length;
@@ -85,7 +85,7 @@ final class Lane {
             }
         }
         lastHeaders = headers;
-        lastGroup = differs ? Group.of(record) : lastGroup;
+        lastGroup = differs ? corrections.groupOf(record) : lastGroup;
         if (runs.isEmpty() || !Objects.equals(runs.getLast().group, lastGroup)) {
             runs.add(new Run(lastGroup));
         }

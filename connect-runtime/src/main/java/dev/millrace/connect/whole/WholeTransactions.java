@@ -1,5 +1,6 @@
 package dev.millrace.connect.whole;
 
+import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.whole.Lane.Ends;
 import dev.millrace.connect.whole.Lane.Run;
 import dev.millrace.rows.connect.Mirror;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class WholeTransactions {
 
     /** The sink's consumer and its brokers. */
-    public interface Input {
+    public interface Input extends PartitionReader {
         /** Returns a negative number if the position is not known yet. */
         long position(TopicPartition partition);
 
@@ -58,6 +59,7 @@ public final class WholeTransactions {
 
     private final Input input;
     private final HeldMemory memory;
+    private final Corrections corrections;
     private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
 
     /** The last group of each mirror that was too large. */
@@ -80,6 +82,17 @@ public final class WholeTransactions {
     public WholeTransactions(Input input, HeldMemory memory) {
         this.input = input;
         this.memory = memory;
+        this.corrections = new Corrections(input);
+    }
+
+    public Corrections corrections() {
+        return corrections;
+    }
+
+    /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
+    public boolean awaitCorrection(TopicPartition partition, long offset) {
+        Lane lane = lanes.get(partition);
+        return lane != null && lane.mirror != null && corrections.await(partition, offset);
     }
 
     public void onAssigned(Collection<TopicPartition> partitions) {
@@ -89,6 +102,7 @@ public final class WholeTransactions {
 
     public void onRevoked(Collection<TopicPartition> partitions) {
         partitions.forEach(lanes::remove);
+        corrections.onRevoked(partitions);
         reserve(0);
     }
 
@@ -163,7 +177,7 @@ public final class WholeTransactions {
         if (lane.runs.isEmpty() && !hasNumbers(records)) {
             batch.put(partition, records);
         } else {
-            records.forEach(lane::add);
+            records.forEach(record -> lane.add(record, corrections));
             topics.add(partition.topic());
             holding = true;
         }

@@ -20,6 +20,7 @@ import dev.millrace.connect.task.GroupedPolls;
 import dev.millrace.connect.task.MirrorConversion;
 import dev.millrace.connect.task.MirrorOutbox;
 import dev.millrace.connect.task.MirrorSource;
+import dev.millrace.connect.task.SinkPorts;
 import dev.millrace.connect.task.SinkRecovery;
 import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.SourceDelivery;
@@ -39,6 +40,7 @@ import dev.millrace.connect.worker.client.AdminTopicIds;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.client.MirrorTopics;
 import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.SideReader;
 import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
@@ -399,7 +401,9 @@ final class TaskFactory implements TaskThread.Parts {
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, clients.sinkConsumer(owner)),
-                () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
+                new SinkPorts(
+                        () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
+                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner))))),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 topicsInUse(owner.task()),

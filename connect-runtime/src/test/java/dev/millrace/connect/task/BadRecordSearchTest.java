@@ -163,7 +163,7 @@ class BadRecordSearchTest {
                         TopicIdLookup.NONE,
                         "earliest"),
                 consumer,
-                () -> consumer,
+                MirrorSinkTaskTest.withoutMirror(consumer),
                 new Transformations<>(List.of()),
                 new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),
                 topic -> {},

@@ -33,7 +33,8 @@ class SinkOffsetResetTest {
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
     private final WholeTransactions whole = new WholeTransactions(
-            new SinkInput(consumer, new PausedPartitions(consumer), () -> consumer), HeldMemory.HEAP);
+            new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
+            HeldMemory.HEAP);
     private final SinkOffsets offsets =
             new SinkOffsets(new TaskId("sink", 0), consumer, new DeadOffsets(), new ConnectorLedger(), whole);
     private final List<String> warnings = new ArrayList<>();

@@ -24,7 +24,8 @@ class SinkOffsetsTest {
     private final RecordingConsumer consumer = new RecordingConsumer();
     private final DeadOffsets dead = new DeadOffsets();
     private final WholeTransactions whole = new WholeTransactions(
-            new SinkInput(consumer, new PausedPartitions(consumer), () -> consumer), HeldMemory.HEAP);
+            new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
+            HeldMemory.HEAP);
     private final SinkOffsets offsets =
             new SinkOffsets(new TaskId("sink", 0), consumer, dead, new ConnectorLedger(), whole);
 

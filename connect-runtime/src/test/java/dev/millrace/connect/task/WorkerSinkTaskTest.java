@@ -70,7 +70,7 @@ class WorkerSinkTaskTest {
                 new SinkTaskSettings(
                         ID, task, Map.of("topics", "lines"), errors, counters, reports, COMMIT_INTERVAL_MS),
                 consumer,
-                () -> ends,
+                MirrorSinkTaskTest.withoutMirror(ends),
                 new Transformations<>(links),
                 new Converters(keys, values, new SimpleHeaderConverter()),
                 topicsInUse::add,

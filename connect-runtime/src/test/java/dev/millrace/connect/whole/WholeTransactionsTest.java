@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -73,6 +74,12 @@ class WholeTransactionsTest {
             this.seed = "seed " + seed;
             this.random = new Random(seed);
             whole.onAssigned(logs.stream().map(log -> log.name).toList());
+        }
+
+        @Override
+        public long read(
+                TopicPartition partition, long offset, long end, Consumer<ConsumerRecord<byte[], byte[]>> records) {
+            throw new AssertionError("no row is refused");
         }
 
         Log any() {

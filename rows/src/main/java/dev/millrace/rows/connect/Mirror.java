@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /**
@@ -100,6 +101,22 @@ public final class Mirror {
             return Set.of();
         } catch (ReflectiveOperationException e) {
             throw new ConnectException("whole transactions can't be requested from the worker: " + e, e);
+        }
+    }
+
+    /**
+     * Tells the worker of a row that the target refuses, in a sink that has requested whole transactions. After true, the task throws a
+     * RetriableException. Once a later record supersedes the row, the worker closes and opens the partitions, and goes on without it.
+     */
+    public static boolean awaitCorrection(SinkTaskContext context, SinkRecord refused) {
+        try {
+            return (Boolean) context.getClass()
+                    .getMethod("awaitCorrection", SinkRecord.class)
+                    .invoke(context, refused);
+        } catch (NoSuchMethodException e) {
+            return false;
+        } catch (ReflectiveOperationException e) {
+            throw new ConnectException("a refused row can't be reported to the worker: " + e, e);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +75,9 @@ abstract class MirrorSinkSuite {
         copy.add("t", 2, INT64_SCHEMA, 5_000_000_000L);
         List.of(1, -2, 3).forEach(value -> put("checked", value, value));
 
-        assertThatThrownBy(this::write).hasMessageContaining("topic checked partition 0 offset 1");
+        assertThatThrownBy(this::write)
+                .isInstanceOf(RetriableException.class)
+                .hasMessageContaining("topic checked partition 0 offset 1");
         assertThat(rows("select v from t union all select v from checked")).containsExactly("1");
 
         Worker tolerant = Worker.tolerant();
@@ -92,6 +95,17 @@ abstract class MirrorSinkSuite {
 
         assertThatThrownBy(this::write).hasMessageContaining("offset 1");
         assertThat(rows("select v from t")).isEmpty();
+    }
+
+    @Test
+    void the_delete_of_a_key_that_the_table_cannot_hold_is_done() {
+        target("create table t (id int primary key, v int)");
+        put("t", 1, 1);
+        copy.add("t", INT64_SCHEMA, 5_000_000_000L, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+        copy.add("t", STRING_SCHEMA, "one", null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+        write();
+
+        assertThat(rows("select * from t")).containsExactly("1 1");
     }
 
     @Test

@@ -64,6 +64,10 @@ public final class Worker implements SinkTaskContext {
         return mirrored;
     }
 
+    public boolean awaitCorrection(SinkRecord refused) {
+        return mirrored.contains(refused.originalTopic());
+    }
+
     @Override
     public Map<String, String> configs() {
         return Map.of();

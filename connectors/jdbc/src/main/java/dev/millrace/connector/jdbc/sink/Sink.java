@@ -83,7 +83,7 @@ public final class Sink implements AutoCloseable {
         if (stored != null) {
             database.attempt(FAILED, stored::createTable);
         }
-        BadRecords badRecords = new BadRecords(context.errantRecordReporter());
+        BadRecords badRecords = new BadRecords(context, config);
         this.config = config;
         this.context = context;
         this.clockMs = host.clockMs();

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RekeyedTables;
 import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
@@ -62,6 +63,7 @@ final class SinkWriter implements WaitingWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkWriter.class);
     private static final int MOVED_MAX = 3;
+    private static final String DATA_EXCEPTION = "22";
 
     /** Each search writes the batch many times. One with more refused rows goes in parts. */
     private static final int SEARCHES_MAX = 10;
@@ -225,7 +227,9 @@ final class SinkWriter implements WaitingWriter {
                 if (badRecords.failTheTask() && !whole) {
                     writeHalving(items);
                 }
-                badRecords.setAside(record, e.reason(), e);
+                if (!e.isOfValue() || !isMirroredDelete(record)) {
+                    badRecords.refuse(record, e.reason(), e);
+                }
                 items.add(new Item(record, null));
             } catch (ConnectException e) {
                 checkTables();
@@ -400,7 +404,14 @@ final class SinkWriter implements WaitingWriter {
         }
         growFor(record);
         suspendFor(row, refusal);
-        badRecords.setAside(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
+        if (!String.valueOf(refusal.failure().getSQLState()).startsWith(DATA_EXCEPTION) || !isMirroredDelete(record)) {
+            badRecords.refuse(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
+        }
+    }
+
+    /** Such a delete follows a refused row if the table can't hold its values, and is then done. */
+    private boolean isMirroredDelete(SinkRecord record) {
+        return tables.isMirrored(record) && KeylessRows.isDelete(record);
     }
 
     @Override

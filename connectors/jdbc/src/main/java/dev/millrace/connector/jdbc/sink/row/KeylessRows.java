@@ -27,6 +27,11 @@ public final class KeylessRows {
                 record.timestamp());
     }
 
+    /** Returns whether a result of {@link #withoutKey} was a tombstone. */
+    public static boolean isDelete(SinkRecord record) {
+        return record.value() == null || record.headers().lastWithName(Mirror.ROW) != null;
+    }
+
     /** Returns the number of equal rows that stay if such a record deletes one; else null. */
     static @Nullable Long equalRows(SinkRecord record) throws RowException {
         String count =

@@ -8,8 +8,20 @@ import dev.millrace.rows.Printable;
  */
 public final class RowException extends Exception {
 
+    private final boolean isOfValue;
+
     public RowException(String reason) {
+        this(reason, false);
+    }
+
+    RowException(String reason, boolean isOfValue) {
         super(Printable.line(reason), null, false, false);
+        this.isOfValue = isOfValue;
+    }
+
+    /** Returns whether a column can't hold one of the record's values. */
+    public boolean isOfValue() {
+        return isOfValue;
     }
 
     /** Returns the reason, which is never null, unlike {@link #getMessage()} by its declaration. */

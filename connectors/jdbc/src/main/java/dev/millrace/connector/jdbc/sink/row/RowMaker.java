@@ -231,7 +231,7 @@ public final class RowMaker {
             }
             return value;
         } catch (ValueException e) {
-            throw new RowException(place(target, index) + " " + e.reason());
+            throw new RowException(place(target, index) + " " + e.reason(), true);
         }
     }
 

@@ -1,0 +1,180 @@
+package dev.millrace.connect.task;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.connect.mirror.MirrorRecords;
+import dev.millrace.connect.plan.TaskId;
+import dev.millrace.rows.connect.Mirror;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.apache.kafka.connect.storage.SimpleHeaderConverter;
+import org.apache.kafka.connect.storage.StringConverter;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A sink's worker over a mirror's topic with two partitions. The target refuses the value "bad". */
+class MirrorSinkTaskTest {
+
+    private static final List<TopicPartition> PARTITIONS =
+            List.of(new TopicPartition("t", 0), new TopicPartition("t", 1));
+
+    private final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
+    private final VirtualClock clock = new VirtualClock();
+    private final TaskCounters counters = new TaskCounters();
+    private final RecordingConsumer consumer = new RecordingConsumer();
+    private final MockConsumer<byte[], byte[]> ends = new MockConsumer<>("earliest");
+    private final ScriptedSink sink = new ScriptedSink();
+    private final List<String> batches = new ArrayList<>();
+    private WorkerSinkTask task;
+    private int transactions;
+    private String refused = "bad";
+
+    static SinkPorts withoutMirror(Consumer<byte[], byte[]> ends) {
+        return new SinkPorts(() -> ends, (partition, offset, end, records) -> end);
+    }
+
+    @BeforeEach
+    void start() {
+        sink.onStart = Mirror::requestWholeTransactions;
+        sink.onPut = this::write;
+        var id = new TaskId("copy", 0);
+        var errors = new ErrorHandler(id, ErrorPolicy.of(Map.of()), List.of(), clock, counters);
+        task = new WorkerSinkTask(
+                new SinkTaskSettings(id, sink, Map.of(), errors, counters, false, 1_000),
+                consumer,
+                new SinkPorts(() -> ends, this::read),
+                new Transformations<>(List.of()),
+                new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),
+                topic -> {},
+                clock,
+                new PluginMetricsImpl(new Metrics(), Map.of()));
+        PARTITIONS.forEach(partition -> consumer.updateBeginningOffsets(Map.of(partition, 0L)));
+        task.start(clock.nowMs, List.of("t"));
+        consumer.rebalance(PARTITIONS);
+    }
+
+    private void write(SinkTaskContext context) {
+        List<SinkRecord> batch = List.copyOf(sink.records);
+        sink.records.clear();
+        for (SinkRecord record : batch) {
+            if (refused.equals(record.value())) {
+                throw Mirror.awaitCorrection(context, record)
+                        ? new RetriableException("waits")
+                        : new ConnectException("refused");
+            }
+        }
+        batches.add(batch.stream()
+                .map(record -> record.key() + (record.value() == null ? "" : "=" + record.value()))
+                .sorted()
+                .collect(Collectors.joining(" ")));
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> recordsOf(int partition) {
+        return log.stream().filter(record -> record.partition() == partition).toList();
+    }
+
+    private long read(
+            TopicPartition partition,
+            long offset,
+            long end,
+            java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> records) {
+        records.accept(recordsOf(partition.partition()).get((int) offset));
+        return offset + 1;
+    }
+
+    /** Each transaction has changes such as 1=a, or 1 for a delete. Odd keys are in partition 1. */
+    private void commit(String... changes) {
+        for (String transaction : changes) {
+            transactions++;
+            for (String change : transaction.split(" ")) {
+                append(
+                        change.substring(0, 1).getBytes(UTF_8),
+                        change.length() == 1 ? null : change.substring(2).getBytes(UTF_8));
+            }
+        }
+        for (int step = 0; step < 50; step++) {
+            for (TopicPartition partition : PARTITIONS) {
+                var records = recordsOf(partition.partition());
+                List.of(ends, consumer)
+                        .forEach(each -> each.updateEndOffsets(Map.of(partition, (long) records.size())));
+            }
+            consumer.schedulePollTask(this::fetch);
+            clock.nowMs += 200;
+            task.step(clock.nowMs, false);
+        }
+    }
+
+    /** One record at a time, so that only the worker can join transactions. */
+    private void fetch() {
+        PARTITIONS.stream()
+                .filter(partition -> !consumer.paused().contains(partition))
+                .forEach(partition -> recordsOf(partition.partition()).stream()
+                        .skip(consumer.position(partition))
+                        .limit(1)
+                        .forEach(consumer::addRecord));
+    }
+
+    private void append(byte[] key, byte[] value) {
+        var record = new ConsumerRecord<>("t", key[0] % 2, recordsOf(key[0] % 2).size(), key, value);
+        record.headers()
+                .add(MirrorRecords.OWNER, new byte[] {'m'})
+                .add(Mirror.TRANSACTION, ("" + transactions).getBytes(UTF_8));
+        if (log.stream().anyMatch(earlier -> earlier.key()[0] == key[0])) {
+            record.headers().add(Mirror.REPLACES, new byte[] {'t'});
+        }
+        log.add(record);
+    }
+
+    @Test
+    void all_transactions_from_a_refused_row_to_the_last_correction_arrive_as_one() {
+        commit("1=a");
+        commit("1=bad 2=a", "3=a 4=bad", "1=bad", "1=b");
+        assertThat(batches).containsExactly("1=a");
+        assertThat(counters.lastError()).isEqualTo("waits");
+
+        commit("4", "6=a 8=a");
+
+        assertThat(batches).containsExactly("1=a", "1=b 2=a 3=a 4", "6=a 8=a");
+        assertThat(counters.lastError()).isNull();
+    }
+
+    @Test
+    void one_search_finds_all_rows_that_a_statement_corrects() {
+        commit("1=bad", "3=bad", "5=bad", "1=a 3=a 5=a");
+
+        assertThat(batches).containsExactly("1=a 3=a 5=a");
+        assertThat(sink.calls).filteredOn(call -> call.startsWith("close")).hasSize(1);
+    }
+
+    @Test
+    void a_refused_row_arrives_once_the_target_takes_it() {
+        commit("1=bad");
+        refused = "";
+        commit();
+
+        assertThat(batches).containsExactly("1=bad");
+    }
+
+    @Test
+    void at_the_end_of_the_input_only_a_row_without_a_correction_fails_the_task() {
+        counters.ledger().flushAt(Map.of(PARTITIONS.get(1), 3L));
+        commit("1=bad", "1=a");
+
+        assertThatThrownBy(() -> commit("3=bad")).hasMessage("refused");
+        assertThat(batches).containsExactly("1=a");
+    }
+}
