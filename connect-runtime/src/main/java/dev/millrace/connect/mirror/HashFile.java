@@ -4,7 +4,7 @@ import java.nio.LongBuffer;
 import java.util.Arrays;
 
 /** A set of hashes other than 0, in a file. Each of its parts is a table with linear probing. */
-final class HashFile {
+public final class HashFile {
 
     private static final int PART_BITS = 6;
     private static final int FIRST_SLOTS = 512;
@@ -13,7 +13,7 @@ final class HashFile {
     private final LongBuffer[] parts = new LongBuffer[1 << PART_BITS];
     private final int[] sizes = new int[parts.length];
 
-    HashFile(Scratch scratch) {
+    public HashFile(Scratch scratch) {
         this.scratch = scratch;
         Arrays.setAll(parts, part -> scratch.map(FIRST_SLOTS));
     }

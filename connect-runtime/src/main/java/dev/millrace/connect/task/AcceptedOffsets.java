@@ -56,12 +56,14 @@ final class AcceptedOffsets {
             confirmedEnds.put(partition, accepted);
         }
         long end = confirmedEnd(partition);
-        return end == 0 || end > offset.offset()
-                ? offset
-                : new OffsetAndMetadata(
-                        offset.offset(),
-                        offset.leaderEpoch(),
-                        offset.metadata() + (offset.metadata().isEmpty() ? "" : ";") + PREFIX + end);
+        return end == 0 || end > offset.offset() ? offset : append(offset, PREFIX + end);
+    }
+
+    static OffsetAndMetadata append(OffsetAndMetadata offset, String entry) {
+        return new OffsetAndMetadata(
+                offset.offset(),
+                offset.leaderEpoch(),
+                offset.metadata() + (offset.metadata().isEmpty() ? "" : ";") + entry);
     }
 
     void restore(TopicPartition partition, @Nullable OffsetAndMetadata committed) {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.mirror.WithheldKeys.Outcome;
 import dev.millrace.connect.whole.Corrections;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
@@ -22,6 +23,7 @@ final class SinkBatch {
     private final DeadOffsets dead;
     private final AcceptedOffsets acceptedOffsets;
     private final Corrections corrections;
+    private final FilteredDeletes deletes;
 
     SinkBatch(
             SinkTaskSettings settings,
@@ -29,10 +31,11 @@ final class SinkBatch {
             Converters converters,
             TopicsInUse topicsInUse,
             DeadOffsets dead,
-            AcceptedOffsets acceptedOffsets,
+            SinkOffsets offsets,
             Corrections corrections) {
         this.corrections = corrections;
-        this.acceptedOffsets = acceptedOffsets;
+        this.acceptedOffsets = offsets.accepted();
+        this.deletes = offsets.deletes();
         this.dead = dead;
         this.settings = settings;
         this.transformations = transformations;
@@ -50,6 +53,7 @@ final class SinkBatch {
         for (ConsumerRecord<byte[], byte[]> position : consumed) {
             boolean first = ledger.onRead(position.offset());
             if (dead.hasLetter(partition, position)) {
+                deletes.onSetAside(partition, position);
                 ledger.onSetAside(position.offset());
             } else if (((replay && outdated.contains(position.offset()))
                             || !convert(partition, position, replay, first))
@@ -71,7 +75,9 @@ final class SinkBatch {
         try {
             SinkRecord transformed = transformations.apply(converters.fromBroker(original, errors), errors);
             boolean isRow = transformed != null && transformed.value() != null && original.value() != null;
-            if (transformed == null || (isRow && corrections.isSuperseded(partition, position.offset()))) {
+            if (deletes.keepsBack(partition, position, Outcome.of(transformed))
+                    || transformed == null
+                    || (isRow && corrections.isSuperseded(partition, position.offset()))) {
                 settings.counters().skip();
                 return false;
             }
@@ -86,6 +92,7 @@ final class SinkBatch {
                             ? known
                             : new ConsumedRecord(original, position, transformed));
         } catch (RecordSkippedException e) {
+            deletes.onSetAside(partition, position);
             noteGivenUp(position);
         }
         return true;

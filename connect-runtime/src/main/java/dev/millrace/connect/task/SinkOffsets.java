@@ -32,6 +32,7 @@ final class SinkOffsets {
     private final AcceptedOffsets accepted = new AcceptedOffsets();
     private final ConnectorLedger ledger;
     private final WholeTransactions whole;
+    private final FilteredDeletes deletes;
 
     private final Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
     private final Map<TopicPartition, OffsetAndMetadata> delivered = new HashMap<>();
@@ -56,7 +57,9 @@ final class SinkOffsets {
             Consumer<byte[], byte[]> consumer,
             DeadOffsets dead,
             ConnectorLedger ledger,
-            WholeTransactions whole) {
+            WholeTransactions whole,
+            FilteredDeletes deletes) {
+        this.deletes = deletes;
         this.whole = whole;
         this.dead = dead;
         this.ledger = ledger;
@@ -82,6 +85,7 @@ final class SinkOffsets {
         Map<TopicPartition, OffsetAndMetadata> stored = consumer.committed(Set.copyOf(partitions));
         for (TopicPartition partition : partitions) {
             dead.restore(partition, stored.get(partition));
+            deletes.restore(partition, stored.get(partition));
             accepted.restore(partition, stored.get(partition));
             if (partition.topic().equals(replayTopic) && stored.get(partition) == null) {
                 consumer.seekToBeginning(Set.of(partition)); // auto.offset.reset must not skip a replay.
@@ -97,6 +101,10 @@ final class SinkOffsets {
         committedMetadata.keySet().removeAll(partitions);
         notInGroup.removeAll(partitions);
         safe.keySet().removeAll(partitions);
+    }
+
+    FilteredDeletes deletes() {
+        return deletes;
     }
 
     AcceptedOffsets accepted() {
@@ -156,6 +164,7 @@ final class SinkOffsets {
     private void move(TopicPartition partition, long offset) {
         consumer.seek(partition, offset);
         whole.onSeek(partition);
+        deletes.onSeek(partition);
         ledger.of(partition).onSeek(offset);
         read.remove(partition);
     }
@@ -262,7 +271,7 @@ final class SinkOffsets {
         offsets.forEach((partition, offset) -> {
             OffsetAndMetadata limit = delivered.get(partition);
             OffsetAndMetadata annotated = offset.metadata().isEmpty() // Else the connector uses it.
-                    ? accepted.confirm(partition, dead.annotate(partition, offset))
+                    ? accepted.confirm(partition, deletes.annotate(partition, dead.annotate(partition, offset)))
                     : offset;
             if (limit == null) {
                 LOG.warn("Not assigned, so not committed: task={} partition={}", id, partition);

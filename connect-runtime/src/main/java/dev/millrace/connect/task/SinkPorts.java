@@ -1,6 +1,8 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.PartitionReader;
+import dev.millrace.connect.mirror.Scratch;
+import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 
@@ -8,5 +10,10 @@ import org.apache.kafka.clients.consumer.Consumer;
  * The further means of a sink task that reads a mirror. They cost nothing before their first use.
  *
  * @param uncommittedReader creates a consumer without a group
+ * @param filter the settings of each transformation up to the last filter; none without a filter
  */
-public record SinkPorts(Supplier<Consumer<byte[], byte[]>> uncommittedReader, PartitionReader records) {}
+public record SinkPorts(
+        Supplier<Consumer<byte[], byte[]>> uncommittedReader,
+        PartitionReader records,
+        Scratch scratch,
+        List<String> filter) {}

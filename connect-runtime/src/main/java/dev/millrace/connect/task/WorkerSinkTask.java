@@ -90,9 +90,12 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.whole = new WholeTransactions(new SinkInput(consumer, pauses, ports), HeldMemory.HEAP);
+        var filter = new Transformations<>(
+                transformations.links().subList(0, ports.filter().size()));
+        var deletes = new FilteredDeletes(ports, record -> filter.apply(converters.fromBroker(record)), clock);
         DeadOffsets dead = new DeadOffsets();
         this.offsets = new SinkOffsets(
-                settings.id(), consumer, dead, settings.counters().ledger(), whole);
+                settings.id(), consumer, dead, settings.counters().ledger(), whole, deletes);
         this.reset = new SinkOffsetReset(consumer, offsets, settings.offsetReset(), clock);
         this.lag = new SinkLag(consumer, settings.counters(), whole);
         this.context = new SinkContext(
@@ -104,8 +107,8 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
                 settings.topicIds(),
                 whole);
         this.instance = new SinkInstance(settings, context);
-        this.batch = new SinkBatch(
-                settings, transformations, converters, topicsInUse, dead, offsets.accepted(), whole.corrections());
+        this.batch =
+                new SinkBatch(settings, transformations, converters, topicsInUse, dead, offsets, whole.corrections());
         this.search = new BadRecordSearch(settings, instance, batch, offsets, clock);
         this.vitals = settings.counters().vitals();
     }

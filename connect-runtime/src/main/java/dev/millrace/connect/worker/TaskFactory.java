@@ -64,6 +64,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -403,7 +404,9 @@ final class TaskFactory implements TaskThread.Parts {
                 held(held, clients.sinkConsumer(owner)),
                 new SinkPorts(
                         () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
-                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner))))),
+                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner)))),
+                        held(held, new ScratchFile(config.jobs().stateDir())),
+                        filterSettings(connectorConfig)),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 topicsInUse(owner.task()),
@@ -423,6 +426,20 @@ final class TaskFactory implements TaskThread.Parts {
             throw e;
         }
         return workerTask;
+    }
+
+    private static List<String> filterSettings(Map<String, String> connectorConfig) {
+        List<String> links = new ArrayList<>();
+        int end = 0;
+        for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
+            var own = new TreeMap<>(ConnectorDefinition.withPrefix(
+                    ConnectorDefinition.TRANSFORMS + "." + alias + ".", connectorConfig));
+            links.add(own.toString()
+                    + new TreeMap<>(ConnectorDefinition.withPrefix(
+                            "predicates." + own.get("predicate") + ".", connectorConfig)));
+            end = own.getOrDefault("type", "").endsWith("ExpressionFilter") ? links.size() : end;
+        }
+        return links.subList(0, end);
     }
 
     private TopicsInUse topicsInUse(TaskId task) {

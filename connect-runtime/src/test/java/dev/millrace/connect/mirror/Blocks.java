@@ -4,7 +4,7 @@ import java.nio.LongBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-final class Blocks implements Scratch {
+public final class Blocks implements Scratch {
 
     private final Map<Long, byte[]> blocks = new HashMap<>();
     private long end;

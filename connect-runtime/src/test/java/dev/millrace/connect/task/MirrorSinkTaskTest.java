@@ -4,17 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.mirror.Blocks;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -23,6 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.apache.kafka.connect.storage.StringConverter;
+import org.apache.kafka.connect.transforms.Transformation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +39,7 @@ class MirrorSinkTaskTest {
     private final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
     private final VirtualClock clock = new VirtualClock();
     private final TaskCounters counters = new TaskCounters();
-    private final RecordingConsumer consumer = new RecordingConsumer();
+    private RecordingConsumer consumer = new RecordingConsumer();
     private final MockConsumer<byte[], byte[]> ends = new MockConsumer<>("earliest");
     private final ScriptedSink sink = new ScriptedSink();
     private final List<String> batches = new ArrayList<>();
@@ -44,11 +48,46 @@ class MirrorSinkTaskTest {
     private String refused = "bad";
 
     static SinkPorts withoutMirror(Consumer<byte[], byte[]> ends) {
-        return new SinkPorts(() -> ends, (partition, offset, end, records) -> end);
+        return new SinkPorts(() -> ends, (partition, offset, end, records) -> end, new Blocks(), List.of());
+    }
+
+    static FilteredDeletes withoutFilter(Consumer<byte[], byte[]> ends) {
+        return new FilteredDeletes(withoutMirror(ends), record -> null, new VirtualClock());
+    }
+
+    /** Leaves a value out, as a sink's where does. */
+    private record Filter(String unwanted) implements Transformation<SinkRecord> {
+        @Override
+        public SinkRecord apply(SinkRecord record) {
+            if (!unwanted.equals(record.value())) {
+                return record;
+            }
+            return record.headers().lastWithName(Mirror.REPLACES) == null
+                    ? null
+                    : record.newRecord("t", null, record.keySchema(), record.key(), null, null, null);
+        }
+
+        @Override
+        public ConfigDef config() {
+            return new ConfigDef();
+        }
+
+        @Override
+        public void configure(Map<String, ?> settings) {}
+
+        @Override
+        public void close() {}
     }
 
     @BeforeEach
     void start() {
+        start("no");
+    }
+
+    /** Starts another task at the last commit. */
+    private void start(String unwanted) {
+        var committed = consumer.committed(Set.copyOf(PARTITIONS));
+        consumer = new RecordingConsumer();
         sink.onStart = Mirror::requestWholeTransactions;
         sink.onPut = this::write;
         var id = new TaskId("copy", 0);
@@ -56,14 +95,15 @@ class MirrorSinkTaskTest {
         task = new WorkerSinkTask(
                 new SinkTaskSettings(id, sink, Map.of(), errors, counters, false, 1_000),
                 consumer,
-                new SinkPorts(() -> ends, this::read),
-                new Transformations<>(List.of()),
+                new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted)),
+                new Transformations<>(List.of(new Transformations.Link<>(new Filter(unwanted), null, false))),
                 new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),
                 topic -> {},
                 clock,
                 new PluginMetricsImpl(new Metrics(), Map.of()));
         PARTITIONS.forEach(partition -> consumer.updateBeginningOffsets(Map.of(partition, 0L)));
         task.start(clock.nowMs, List.of("t"));
+        consumer.commitSync(committed);
         consumer.rebalance(PARTITIONS);
     }
 
@@ -176,5 +216,41 @@ class MirrorSinkTaskTest {
 
         assertThatThrownBy(() -> commit("3=bad")).hasMessage("refused");
         assertThat(batches).containsExactly("1=a");
+    }
+
+    @Test
+    void a_filter_deletes_only_the_rows_that_have_passed_it() {
+        commit("1=no 2=no 3=a 4=a 5=no", "1=no 2 3=no 4 5=a", "1 3 5");
+
+        assertThat(String.join(" ", batches)).isEqualTo("3=a 4=a 3 4 5=a 5");
+    }
+
+    @Test
+    void the_next_task_knows_these_rows() {
+        commit("1=no 2=no 3=a");
+        start("no");
+        commit("5=no 1=no 2 3 5");
+
+        assertThat(batches).containsExactly("3=a", "3");
+    }
+
+    @Test
+    void a_rewind_repeats_the_same_deletes() {
+        commit("1=a 3=no", "1=no 3");
+        sink.context().offset(PARTITIONS.get(1), 2);
+        commit();
+
+        assertThat(batches).containsExactly("1=a", "1", "1");
+    }
+
+    @Test
+    void a_row_that_has_passed_an_earlier_filter_is_deleted() {
+        commit("1=a");
+        start("a");
+        commit("3=a");
+        start("a");
+        commit("1 3");
+
+        assertThat(batches).containsExactly("1=a", "1");
     }
 }

@@ -26,8 +26,13 @@ class SinkOffsetsTest {
     private final WholeTransactions whole = new WholeTransactions(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
             HeldMemory.HEAP);
-    private final SinkOffsets offsets =
-            new SinkOffsets(new TaskId("sink", 0), consumer, dead, new ConnectorLedger(), whole);
+    private final SinkOffsets offsets = new SinkOffsets(
+            new TaskId("sink", 0),
+            consumer,
+            dead,
+            new ConnectorLedger(),
+            whole,
+            MirrorSinkTaskTest.withoutFilter(consumer));
 
     @BeforeEach
     void giveUpRecord() {
