@@ -26,7 +26,12 @@ public record ColumnDefinition(
      *
      * @param sql follows the name in the statement that creates it
      */
-    public record UserType(boolean isDomain, String schema, String name, String sql) {}
+    public record UserType(boolean isDomain, String schema, String name, String sql) {
+
+        public boolean isComposite() {
+            return sql.startsWith("AS (");
+        }
+    }
 
     public ColumnDefinition with(@Nullable Sequence other) {
         return new ColumnDefinition(

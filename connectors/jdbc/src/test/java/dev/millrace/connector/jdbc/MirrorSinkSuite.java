@@ -29,7 +29,7 @@ abstract class MirrorSinkSuite {
 
     private final TestDatabase kind;
     private String sourceUrl;
-    private Copy copy;
+    Copy copy;
 
     MirrorSinkSuite(TestDatabase kind) {
         this.kind = kind;
@@ -50,7 +50,7 @@ abstract class MirrorSinkSuite {
         Copy.execute(copy.to, script);
     }
 
-    private List<String> rows(String query) {
+    List<String> rows(String query) {
         return Copy.texts(copy.to, query);
     }
 
@@ -62,7 +62,7 @@ abstract class MirrorSinkSuite {
         copy.add(table, INT32_SCHEMA, id, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
     }
 
-    private void write() {
+    void write() {
         copy.writeWhole(Worker.strict());
     }
 
@@ -155,12 +155,16 @@ abstract class MirrorSinkSuite {
                 copy.from,
                 "drop table if exists t;\ncreate table t (" + columns + ");\n"
                         + (values.isEmpty() ? "" : "insert into t values " + values));
+        read("t");
+    }
+
+    void read(String table) {
         try (Copy again = new Copy(sourceUrl, copy.sink.get("connection.url"))) {
             again.read()
                     .topics
-                    .get("t")
+                    .get(table)
                     .forEach(row ->
-                            copy.add("t", row.keySchema(), row.key(), row.valueSchema(), row.value(), row.headers()));
+                            copy.add(table, row.keySchema(), row.key(), row.valueSchema(), row.value(), row.headers()));
             copy.sink.putAll(again.sink);
         }
     }

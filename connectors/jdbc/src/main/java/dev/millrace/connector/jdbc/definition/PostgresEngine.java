@@ -317,9 +317,7 @@ final class PostgresEngine extends Engine {
         for (UserType type : column.userTypes()) {
             String name = qualified(type.schema(), type.name());
             String id = typeId(handle, name);
-            if (!id.isEmpty()
-                    && userTypes(handle, Long.parseLong(id)).stream()
-                            .noneMatch(other -> other.sql().equals(type.sql()))) {
+            if (!id.isEmpty() && differs(handle, id, type)) {
                 LOG.warn(
                         "Type {} exists in the target with another definition, so column '{}' may refuse values; alter or rename that type.",
                         Printable.line(name),
@@ -338,6 +336,30 @@ final class PostgresEngine extends Engine {
             }
         }
         return created;
+    }
+
+    private boolean differs(Handle handle, String id, UserType type) {
+        return userTypes(handle, Long.parseLong(id)).stream()
+                .noneMatch(other -> other.sql().equals(type.sql()));
+    }
+
+    /** An alteration would drop values, and refuse the earlier rows of the type's other tables. */
+    @Override
+    public void setTypesAside(Handle handle, ColumnDefinition column, Set<String> ownTypes) {
+        for (UserType type : column.userTypes()) {
+            String name = qualified(type.schema(), type.name());
+            String id = typeId(handle, name);
+            if (ownTypes.contains(id)
+                    && userTypes(handle, Long.parseLong(id)).stream().anyMatch(UserType::isComposite)
+                    && differs(handle, id, type)) {
+                execute(handle, "ALTER TYPE " + name + " RENAME TO " + dialect.quote(type.name() + "_old" + id));
+            }
+        }
+    }
+
+    @Override
+    public boolean isSameType(String made, String present) {
+        return made.equals(present) || made.replace("\"", "").equals(present.replaceAll("\"|_old\\d{5,}", ""));
     }
 
     private static String typeId(Handle handle, String name) {

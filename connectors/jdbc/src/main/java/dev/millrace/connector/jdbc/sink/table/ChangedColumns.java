@@ -11,6 +11,8 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class ChangedColumns {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangedColumns.class);
+
+    private static final Pattern ATTRIBUTE_NAME = Pattern.compile("^AS |(?<=\\(|, )(\\w+|\"[^\"]*\") ");
 
     private final Statements statements;
     private final Engine engine;
@@ -46,21 +50,25 @@ public final class ChangedColumns {
             ColumnDefinition definition,
             @Nullable ColumnDefinition own) {
         MadeColumn made = growth.made(table.name(), column);
-        if (made == null || made.followed().equals(definition.type())) {
+        String followed = followed(definition, own != null);
+        if (made == null || made.followed().equals(followed)) {
             return null;
         }
         String declaration = own != null && engine.fragments().isType(own.type())
                 ? own.type()
                 : engine.dialect().types().declaration(field, List.of());
         ColumnType wanted = engine.dialect().types().existing(declaration);
-        if (made.followed().isEmpty() || isOfKind(column.type(), wanted)) {
-            growth.onMade(table.name(), new MadeColumn(made.name(), made.type(), made.sourceType(), definition.type()));
+        boolean isComposite =
+                !followed.equals(definition.type()) && column.type().kind() != ColumnType.Kind.TEXT;
+        if (made.followed().isEmpty() || (isOfKind(column.type(), wanted) && !isComposite)) {
+            growth.onMade(table.name(), new MadeColumn(made.name(), made.type(), made.sourceType(), followed));
             return null;
         }
         return () -> {
-            if (!new GrownTypes(engine.dialect()).holds(wanted, column.type())
+            if (isComposite
+                    || !new GrownTypes(engine.dialect()).holds(wanted, column.type())
                     || !growth.widen(table.name(), column, declaration, own == null ? "" : own.type())) {
-                setAside(table, made, definition);
+                setAside(table, made, followed);
             }
         };
     }
@@ -83,6 +91,14 @@ public final class ChangedColumns {
         return made == null ? null : () -> rename(table.name(), made, name);
     }
 
+    /** Returns a column's type, with the types of its attributes if its SQL counts. A renamed attribute changes no value. */
+    static String followed(ColumnDefinition definition, boolean isOwn) {
+        return definition.userTypes().stream()
+                .filter(type -> isOwn && type.isComposite())
+                .map(type -> " " + ATTRIBUTE_NAME.matcher(type.sql()).replaceAll(""))
+                .collect(Collectors.joining("", definition.type(), ""));
+    }
+
     private static boolean isOfKind(ColumnType column, ColumnType wanted) {
         if (column.element() != null && wanted.element() != null) {
             return isOfKind(column.element(), wanted.element());
@@ -94,7 +110,7 @@ public final class ChangedColumns {
     }
 
     /** The sink then misses the column, and adds it. */
-    private void setAside(Catalog.Table table, MadeColumn column, ColumnDefinition definition) {
+    private void setAside(Catalog.Table table, MadeColumn column, String followed) {
         String name = statements.oldName(
                 column.name(), taken -> Catalog.match(taken, table.columns().keySet()) != null);
         rename(table.name(), column, name);
@@ -103,7 +119,7 @@ public final class ChangedColumns {
                 Printable.line(column.name()),
                 table.name(),
                 Printable.line(column.followed()),
-                Printable.line(definition.type()),
+                Printable.line(followed),
                 Printable.line(name));
     }
 

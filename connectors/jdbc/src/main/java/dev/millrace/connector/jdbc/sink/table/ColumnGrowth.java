@@ -98,7 +98,7 @@ public final class ColumnGrowth {
         return makers(table).stream()
                 .flatMap(note -> Objects.requireNonNull(note.made()).columns().stream())
                 .filter(made -> made.name().equals(column.name())
-                        && made.type().equals(column.type().name()))
+                        && engine.isSameType(made.type(), column.type().name()))
                 .findFirst()
                 .orElse(null);
     }
@@ -232,18 +232,21 @@ public final class ColumnGrowth {
         if (element != null && value instanceof List<?> list) {
             return list.stream().filter(Objects::nonNull).anyMatch(each -> addLabels(element, each, ofSource));
         }
-        Set<String> own = type.kind() == ColumnType.Kind.OTHER && value instanceof String
-                ? notes.all()
-                        .flatMap(note -> Stream.ofNullable(note.made()))
-                        .flatMap(made -> made.types().stream())
-                        .collect(Collectors.toSet())
-                : Set.of();
+        Set<String> own =
+                type.kind() == ColumnType.Kind.OTHER && value instanceof String ? typesOf(notes.all()) : Set.of();
         AtomicBoolean added = new AtomicBoolean();
         return !own.isEmpty()
                 && statements.attempt(handle ->
                                 added.set(engine.addLabel(handle, type.name(), value.toString(), own, ofSource)))
                         == null
                 && added.get();
+    }
+
+    /** Returns the identifiers of the user types that were made with these tables. */
+    static Set<String> typesOf(Stream<TableNote> tables) {
+        return tables.flatMap(note -> Stream.ofNullable(note.made()))
+                .flatMap(made -> made.types().stream())
+                .collect(Collectors.toSet());
     }
 
     boolean widen(TableName table, TableColumn column, String type, String ofSource) {

@@ -313,6 +313,7 @@ public final class DescribedTables {
             throw new ConnectException("table " + table.name() + " needs the schema " + Printable.line(parts.get(0))
                     + ", which can't be created; create it, or name another with currentSchema in the URL");
         }
+        ownColumns(defined).values().forEach(this::setTypesAside);
         TableNote.Origin origin = origin(wanted, record, defined);
         TableCreation creation = defined == null
                 ? null
@@ -352,6 +353,14 @@ public final class DescribedTables {
         }
     }
 
+    /** If that is refused, the creation of the types warns. */
+    private void setTypesAside(ColumnDefinition column) {
+        if (rules.separatesKeys() && column.userTypes().stream().anyMatch(ColumnDefinition.UserType::isComposite)) {
+            Set<String> own = ColumnGrowth.typesOf(notes.own().stream());
+            statements.attempt(handle -> engine.setTypesAside(handle, column, own));
+        }
+    }
+
     private void createPlain(TableName wanted, Runnable plain) {
         try {
             plain.run();
@@ -374,6 +383,7 @@ public final class DescribedTables {
             throws ValueException {
         DefinedTable defined = definedIn(record);
         ColumnDefinition definition = defined == null ? null : defined.columns().get(column.name());
+        Optional.ofNullable(ownColumns(defined).get(column.name())).ifPresent(this::setTypesAside);
         List<String> types = definition != null && isOwn(defined) ? statements.createTypes(definition) : List.of();
         TableNote note = notes.of(wanted);
         if (note != null) {
@@ -410,7 +420,7 @@ public final class DescribedTables {
                 column,
                 TableNote.MadeColumn.ANNOUNCED,
                 definition == null ? "" : definition.type(),
-                ofAnyEngine == null ? "" : ofAnyEngine.type());
+                ofAnyEngine == null ? "" : ChangedColumns.followed(ofAnyEngine, definition != null));
     }
 
     private TableNote.Origin origin(TableName wanted, SinkRecord record, @Nullable DefinedTable defined) {
