@@ -69,6 +69,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     /** The end of the input for which the connector has flushed all records that it has. */
     private @Nullable InputEnd flushed;
 
+    private @Nullable RetriableException retried;
     private long redeliverAtMs;
     private long nextCommitMs;
     private long lastCommitMs;
@@ -201,8 +202,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     }
 
     private void lookForCorrection() {
-        Corrections.State state =
-                whole.corrections().step(settings.counters().ledger().inputEnd() != null);
+        boolean inputHasEnded = settings.counters().ledger().inputEnd() != null;
+        Corrections.State state = whole.corrections().step();
+        if (state == Corrections.State.MISSING && inputHasEnded && retried != null) {
+            throw instance.failure(retried);
+        }
         if (state == Corrections.State.READING) {
             context.timeout(0);
         } else if (state == Corrections.State.FOUND) {
@@ -288,6 +292,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             }
         } catch (RetriableException e) {
             Failures.throwIfOutOfMemory(e);
+            retried = e;
             waitMs = context.takeTimeout(REDELIVERY_MS);
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
             settings.counters().waitAfter(Failures.reason(e));
@@ -352,6 +357,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             return true;
         } catch (RetriableException e) {
             Failures.throwIfOutOfMemory(e);
+            retried = e;
             LOG.warn("Flush will be tried again: task={} error={}", settings.id(), e.toString());
             settings.counters().waitAfter(Failures.reason(e));
         } catch (RuntimeException e) {

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class Corrections {
 
     public enum State {
-        /** No row is refused, or the input has no correction yet. */
         IDLE,
         READING,
+        /** The input has no correction so far. */
+        MISSING,
         FOUND
     }
 
@@ -83,12 +84,12 @@ public final class Corrections {
         this.input = input;
     }
 
-    /** Notes a refused row. Returns false if no correction can come. */
+    /** Notes a refused row. Returns false if its correction has not helped. */
     boolean await(TopicPartition partition, long offset) {
         if (search == null || search.start != offset || !search.partition.equals(partition)) {
             search = new Search(partition, offset);
         }
-        return (!search.isOver || search.superseded.get(0)) && !isSuperseded(partition, offset);
+        return !isSuperseded(partition, offset);
     }
 
     public void onAccepted() {
@@ -105,7 +106,7 @@ public final class Corrections {
         found.removeIf(done -> offsets.getOrDefault(done.partition, 0L) >= done.start + done.superseded.length());
     }
 
-    public State step(boolean inputHasEnded) {
+    public State step() {
         Search open = search;
         Map<TopicPartition, Long> ends = open == null ? null : input.highWatermarks(Set.of(open.partition));
         if (open == null || ends == null) {
@@ -117,8 +118,7 @@ public final class Corrections {
             return State.READING;
         }
         if (!open.superseded.get(0)) {
-            open.isOver = inputHasEnded;
-            return State.IDLE;
+            return State.MISSING;
         }
         open.lastOffsets = Map.of();
         found.add(open);

@@ -214,7 +214,9 @@ class MirrorSinkTaskTest {
         counters.ledger().flushAt(Map.of(PARTITIONS.get(1), 3L));
         commit("1=bad", "1=a");
 
-        assertThatThrownBy(() -> commit("3=bad")).hasMessage("refused");
+        assertThatThrownBy(() -> commit("3=bad"))
+                .isExactlyInstanceOf(ConnectException.class)
+                .hasMessage("waits");
         assertThat(batches).containsExactly("1=a");
     }
 

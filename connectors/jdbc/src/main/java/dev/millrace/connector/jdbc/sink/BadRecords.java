@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Reports the records that can't be written to the worker, or fails the task where the worker takes none. */
 final class BadRecords {
 
+    private static final String OR_TOLERATE =
+            ", or set errors.tolerance=all and errors.deadletterqueue.topic.name to set such records aside";
+
     private final SinkTaskContext context;
     private final JdbcSinkConfig config;
     private final @Nullable ErrantRecordReporter reporter;
@@ -48,7 +51,7 @@ final class BadRecords {
                 && Mirror.awaitCorrection(context, record)) {
             context.timeout(config.retryBackoffMs());
             throw new RetriableException(
-                    place(record) + reason + "; correct the row in its source, or change the table", cause);
+                    place(record) + reason + "; correct the row in its source, or the table" + OR_TOLERATE, cause);
         }
         setAside(record, reason, cause);
     }
@@ -60,10 +63,7 @@ final class BadRecords {
         }
         String message = place(record) + reason;
         if (reporter == null) {
-            throw new ConnectException(
-                    message + "; correct the record or the table, or set errors.tolerance=all and"
-                            + " errors.deadletterqueue.topic.name to set such records aside",
-                    cause);
+            throw new ConnectException(message + "; correct the record or the table" + OR_TOLERATE, cause);
         }
         try {
             reporter.report(record, new ConnectException(message, cause)).get();
