@@ -276,6 +276,40 @@ class PostgresLogTest extends SourceFixture {
     }
 
     @Test
+    void a_partition_that_goes_right_after_its_row_has_arrived_is_noticed() {
+        sql("drop table t", "create table t (id int primary key, v text) partition by range (id)");
+        run();
+        sql("create table brief partition of t default; insert into t values (2, 'c')");
+        until("2=c");
+        sql("drop table brief");
+
+        source.readUntil(records -> words(records).contains("READ_AMID_CHANGES COMPARE_ASIDE"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "create table brief partition of t for values in (2); insert into t values (2, 'a'); drop table brief",
+        "alter type mood rename value 'a' to 'b'; update t set v = v; alter type mood rename value 'b' to 'a'",
+        "alter table rest replica identity full; alter table t replica identity full, drop constraint t_pkey;"
+            + " insert into t values (1); delete from t where v is null; alter table t add primary key (id)"
+    })
+    void a_change_of_the_catalog_that_is_undone_is_noticed(String change) {
+        sql("drop table t", "create type mood as enum ('a')",
+            "create table t (id int primary key, v mood) partition by list (id)",
+            "create table rest partition of t default", "insert into t values (1, 'a')");
+
+        assertThat(words(after(change))).endsWith("1=a COMPARE_ASIDE");
+    }
+
+    @Test
+    void a_key_that_changed_under_another_replica_identity_is_noticed() {
+        sql("alter table t alter v set not null", "create unique index i on t (v)");
+
+        assertThat(words(after("alter table t replica identity using index i", "update t set id = 2", "alter table t replica identity default")))
+            .isEqualTo("READ_AMID_CHANGES 2=a COMPARE_ASIDE");
+    }
+
+    @Test
     void a_new_table_waits_for_a_writer_from_before_its_publication_while_the_others_go_on() {
         run();
         stop();

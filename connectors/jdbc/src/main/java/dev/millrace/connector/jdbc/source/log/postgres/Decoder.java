@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
+import java.util.Set;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
@@ -32,6 +33,7 @@ final class Decoder {
     private final Map<Integer, Message.Layout> layouts = new HashMap<>();
     private final Map<Integer, LoggedTable> followed = new HashMap<>();
     private final Map<Integer, PublishedTable> tables = new HashMap<>();
+    private final Map<TableName, Set<Integer>> members = new HashMap<>();
 
     /** Messages that were read early, so that their rows share a lookup. */
     private final List<Message> ahead = new ArrayList<>();
@@ -41,8 +43,11 @@ final class Decoder {
     /** For a table that was locked at a lookup, the position up to which its rows get none. */
     private final Map<Integer, Long> lockedUntilLsn = new HashMap<>();
 
-    /** The last message, if it was one. */
+    /** The last message but for remarks, if it was one. */
     private Message.@Nullable Layout lastLayout;
+
+    /** The second event of the last message. */
+    private @Nullable LogEvent owed;
 
     private long aheadBytes;
     private long lsn;
@@ -76,11 +81,13 @@ final class Decoder {
         Map<TableName, TableVersion> described = publication.lastVersions();
         Map<Integer, PublishedTable> before = new HashMap<>(tables);
         followed.clear();
+ members.clear();
         tables.clear();
         completed.clear();
         for (LoggedTable table : present) {
             long oid = publication.oid(table.name());
             followed.put((int) oid, table);
+ members.put(table.name(), publication.members(table.name()));
             PublishedTable known = before.get((int) oid);
             PublishedTable published = known != null && known.table.rows().equals(table.rows())
                     ? known
@@ -95,7 +102,10 @@ final class Decoder {
 
     /** Returns null for a message without an event. */
     private @Nullable LogEvent decode(Message message, SlotStream stream) throws SQLException, InterruptedException {
-        LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
+        if (message instanceof Message.Remark) {
+ return null;
+ }
+ LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
         lastLayout = message instanceof Message.Layout layout ? layout : null;
         if (message instanceof Message.Begin begin) {
             xid = begin.xid();
@@ -110,9 +120,10 @@ final class Decoder {
         }
         if (message instanceof Message.Layout layout) {
             layouts.put(layout.table(), layout);
-            if (parent != null && !followed.containsKey(layout.table()) && hasLeft(layout.table(), parent)) {
-                return new LogEvent.Untold(List.of(parent.name()));
-            }
+            if (parent != null && !followed.containsKey(layout.table()) && isUnknownPartition(layout.table(), parent)) {
+ owed = new LogEvent.Untold(List.of(parent.name()));
+ return new LogEvent.Altered();
+}
             PublishedTable table = tables.get(layout.table());
             boolean fits = table != null
                     && table.columns.stream()
@@ -121,7 +132,7 @@ final class Decoder {
                             .equals(layout.columns());
             return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
         }
-        if (message instanceof Message.Remark || ++seen <= taken) {
+        if (++seen <= taken) {
             return null;
         }
         taken = seen;
@@ -143,7 +154,8 @@ final class Decoder {
     /** Returns null after the wait, or after some messages without an event. */
     @Nullable
     LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
-        LogEvent event = null;
+        LogEvent event = owed;
+ owed = null;
         for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
             boolean wasAhead = !ahead.isEmpty();
             Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);
@@ -156,12 +168,9 @@ final class Decoder {
         return event;
     }
 
-    /** A partition's layout follows that of its table. One that has come and gone leaves the table's version as it was. */
-    private boolean hasLeft(int partition, LoggedTable parent) throws SQLException {
-        return sql.holds(
-                "EXISTS (SELECT 1 FROM pg_partitioned_table WHERE partrelid = CAST(? AS oid) AND partrelid NOT IN (SELECT pg_partition_ancestors(CAST(? AS oid))))",
-                publication.oid(parent.name()),
-                Integer.toUnsignedLong(partition));
+    /** A partition's layout follows that of its table. One that comes and goes between two looks leaves the table's version as it was. */
+    private boolean isUnknownPartition(int partition, LoggedTable parent) {
+        return !members.getOrDefault(parent.name(), Set.of()).contains(partition);
     }
 
     private LogEvent moveTo(long end, long timeMs) {

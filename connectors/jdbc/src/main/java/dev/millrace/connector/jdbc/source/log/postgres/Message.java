@@ -23,8 +23,12 @@ sealed interface Message {
 
     record Column(String name, int type, int modifier) {}
 
-    /** Precedes a table's first change, and the first one after a change of its columns. */
-    record Layout(int table, List<Column> columns) implements Message {}
+    /**
+     * Precedes a table's first change, and the first one after a change of its columns.
+     *
+     * @param identity the columns whose old values the log has
+     */
+    record Layout(int table, List<Column> columns, BitSet identity) implements Message {}
 
     /**
      * The values of a row as text.
@@ -80,10 +84,12 @@ sealed interface Message {
         name(in);
         name(in);
         List<Column> columns = new ArrayList<>();
+        BitSet identity = new BitSet();
         for (int left = skip(in, 1).getShort(); left > 0; left--) {
-            columns.add(new Column(name(skip(in, 1)), in.getInt(), in.getInt()));
+            identity.set(columns.size(), (in.get() & 1) != 0);
+            columns.add(new Column(name(in), in.getInt(), in.getInt()));
         }
-        return new Layout(table, columns);
+        return new Layout(table, columns, identity);
     }
 
     private static Values values(ByteBuffer in) {

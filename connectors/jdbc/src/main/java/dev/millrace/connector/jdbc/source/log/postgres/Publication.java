@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
+import java.util.stream.Stream;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.SQLException;
@@ -15,7 +16,8 @@ final class Publication {
 
     /**
      * Each change of a catalog's row gives it another xmin. A column's row changes with each ALTER of it, also one that only rewrites the
-     * values. A partition that comes, goes or is truncated alone sends no event, nor does a renamed label of an enum.
+     * values. A partition that comes, goes or is truncated alone sends no event, nor does a renamed label of an enum. While the
+     * primary key was dropped, rows may have shared a key.
      *
      * <p>The server refuses the application's updates of a published table that has no replica identity, or a generated column in it.
      */
@@ -33,7 +35,7 @@ final class Publication {
                 WHERE member >= 16384),
             labels AS (
                 SELECT root, string_agg(concat(
-                    ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = t.oid ORDER BY oid),
+                    ARRAY(SELECT xmin FROM pg_enum WHERE enumtypid = t.oid ORDER BY oid),
                     ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid ORDER BY attnum)), '' ORDER BY t.oid) AS labels
                 FROM types JOIN pg_type t ON t.oid = type GROUP BY root),
             trees AS (
@@ -48,17 +50,18 @@ final class Publication {
                         AND (attgenerated = 'v' OR c.relreplident = 'f' OR attnum = ANY (k.indkey)))
                         THEN 'a generated column that is virtual, in the key, or under REPLICA IDENTITY FULL' END) AS obstacle,
                     string_agg(concat(k.indkey, ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.indkey) ORDER BY attnum)), '')
-                        FILTER (WHERE part = root) AS key_columns
+                        FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members
                 FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
             SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
                 encode(sha256(convert_to(concat(r.oid, ' ', links, labels, c.relhassubclass AND c.relkind = 'r',
+                    ARRAY(SELECT oid FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p'),
                     ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)), 'UTF8')), 'base64'),
                 CASE WHEN obstacle IS NOT NULL THEN obstacle
                     WHEN c.relrowsecurity AND row_security_active(c.oid) THEN 'row-level security'
                     WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
-                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, members
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
@@ -74,7 +77,7 @@ final class Publication {
             String definition,
             String obstacle,
             boolean isOwn,
-            String key) {}
+            String key, String members) {}
 
     private final Queries sql;
     private final String name;
@@ -134,7 +137,7 @@ final class Publication {
                                     row.get(5),
                                     row.get(6),
                                     !row.get(7).isEmpty(),
-                                    row.get(8))));
+                                    row.get(8), row.get(9))));
             snapshot = present;
         }
     }
@@ -142,6 +145,14 @@ final class Publication {
     /** Returns a table's number in the last {@link #versions}; 0 if it has gone. */
     long oid(TableName table) {
         return tables.containsKey(table) ? Long.parseLong(tables.get(table).oid()) : 0;
+    }
+
+    /** Returns the numbers of a table and of its partitions in the last {@link #versions}. */
+    Set<Integer> members(TableName table) {
+        return Stream.ofNullable(tables.get(table))
+                .flatMap(found -> Stream.of(found.members().split(" ")))
+                .map(Integer::parseUnsignedInt)
+                .collect(Collectors.toSet());
     }
 
     /** Publishes these tables and no others, as far as the user may. Each statement locks one table, so none can deadlock. */

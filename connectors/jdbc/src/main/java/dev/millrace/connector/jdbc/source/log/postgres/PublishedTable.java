@@ -76,7 +76,7 @@ final class PublishedTable {
                 : null;
     }
 
-    /** Prepares for the rows of a layout. Returns whether they have the key. */
+    /** Prepares for the rows of a layout. Returns whether they have their old and their new key. */
     @SuppressWarnings("ReferenceEquality") // Runs for each row.
     boolean accept(Message.Layout next) {
         if (next != layout) {
@@ -86,7 +86,7 @@ final class PublishedTable {
                     .toArray();
         }
         for (int place : key) {
-            if (places[place] < 0) {
+            if (places[place] < 0 || !next.identity().get(places[place])) {
                 return false;
             }
         }
