@@ -96,9 +96,9 @@ final class Cascades {
     private static BitSet columns(Layouts.Layout layout, String list) {
         List<String> names = Names.of(list);
         BitSet columns = new BitSet();
-        for (int i = 0; i < layout.columns().size(); i++) {
-            columns.set(i, names.stream().anyMatch(layout.columns().get(i).name()::equalsIgnoreCase));
-        }
+        for (DeclaredColumn column : layout.columns()) {
+ columns.set(column.place(), names.stream().anyMatch(column.name()::equalsIgnoreCase));
+}
         return columns;
     }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column as the catalog declares it.
  *
+ * @param place in a logged row, which also has the columns that the catalog hides from the user
  * @param type such as {@code int}
  * @param declaration such as {@code int(10) unsigned}
  * @param charset empty for other types than text
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param expression of a virtual column; else empty
  */
 record DeclaredColumn(
-        String name, String type, String declaration, String charset, int scale, int padding, String expression) {
+        String name, int place, String type, String declaration, String charset, int scale, int padding, String expression) {
 
     private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
     private static final Pattern ESCAPE = Pattern.compile("['\\\\](.)");

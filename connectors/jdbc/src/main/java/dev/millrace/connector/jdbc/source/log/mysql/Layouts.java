@@ -29,7 +29,8 @@ final class Layouts {
     private static final String COLUMNS = """
             SELECT TABLE_SCHEMA, TABLE_NAME, COLUMN_NAME, DATA_TYPE, COLUMN_TYPE, COALESCE(CHARACTER_SET_NAME, ''),
               COALESCE(NUMERIC_SCALE, -1), IF(DATA_TYPE = 'char' AND @@sql_mode LIKE '%PAD_CHAR%', CHARACTER_MAXIMUM_LENGTH, 0),
-              IF(EXTRA LIKE '%VIRTUAL%', GENERATION_EXPRESSION, ''), CONCAT(IS_NULLABLE, COLUMN_KEY = 'PRI', EXTRA LIKE '%INVISIBLE%')
+              IF(EXTRA LIKE '%VIRTUAL%', GENERATION_EXPRESSION, ''), CONCAT(IS_NULLABLE, COLUMN_KEY = 'PRI', EXTRA LIKE '%INVISIBLE%'),
+              ORDINAL_POSITION - 1
             FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ?""";
 
     private static final String ENGINES = """
@@ -121,7 +122,7 @@ final class Layouts {
         RowMapper<Entry> entry = (row, context) -> new Entry(
                 TableName.in(row.getString(1), row.getString(2)),
                 new DeclaredColumn(
-                        row.getString(3),
+                        row.getString(3), row.getInt(11),
                         row.getString(4),
                         row.getString(5),
                         row.getString(6),
@@ -141,8 +142,7 @@ final class Layouts {
             DeclaredColumn column = entry.column();
             digest.update(String.join(
                             "\0",
-                            column.name(),
-                            column.declaration(),
+                            column.name(), String.valueOf(column.place()), column.declaration(),
                             column.charset(),
                             column.expression(),
                             entry.traits())
