@@ -98,6 +98,16 @@ class MariaDbBinlogTest extends BinlogSuite {
     }
 
     @Test
+    void a_replayed_log_with_lower_gtids_is_not_skipped() throws Exception {
+        BinlogReader reader = begin();
+        sql("set gtid_domain_id = 7, gtid_seq_no = 100", "insert into t values (1, 1, 1)");
+        reader.read();
+        sql("set gtid_seq_no = 50", "insert into t values (2, 2, 2)", "flush binary logs", "insert into t values (3, 3, 3)");
+
+        assertThat(resume(reader).read()).containsExactly("t +2,2,2", "t +3,3,3");
+    }
+
+    @Test
     void a_promoted_replica_continues_unless_it_lacks_transactions() throws Exception {
         String replica = replica("--log-slave-updates");
         sql("insert into t values (1, 1, 1)");

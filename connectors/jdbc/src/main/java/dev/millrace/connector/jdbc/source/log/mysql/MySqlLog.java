@@ -217,7 +217,7 @@ public final class MySqlLog implements ChangeLog {
     private Position placed(Position position, Place place) throws SQLException {
         position.server = server().identity();
         position.read = place;
-        position.start = place.offset();
+        position.start = position.gtids == null ? place.offset() : 0;
         position.createdMs = createdMs(place.file());
         return position;
     }
@@ -240,10 +240,11 @@ public final class MySqlLog implements ChangeLog {
         if (isClosed) {
             closeStream();
         }
-        events.start(
-                server(),
-                new Place(position.read.file(), Math.max(position.start, Place.FIRST_OFFSET)),
-                position.gtids);
+        // MariaDB's search for a GTID passes over transactions if a replayed log has brought lower numbers.
+        boolean usesPlace = position.gtids == null || (server().isMariaDb() && position.start > 0 && position.start < 1L << 32);
+        events.start(server(),
+                new Place(position.read.file(), usesPlace ? position.start : Place.FIRST_OFFSET),
+                usesPlace ? null : position.gtids);
         FollowedTables tables = new FollowedTables(layouts(), position);
         reading = new Reading(position, tables, new Transactions(events, position, tables));
     }

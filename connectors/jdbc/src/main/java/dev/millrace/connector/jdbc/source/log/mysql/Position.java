@@ -23,7 +23,7 @@ final class Position {
     /** The age of that place's file, which tells it from a later one of its name. */
     long createdMs;
 
-    /** The offset in that file behind the last transaction. */
+    /** The offset in that file behind the last transaction; 0 while only the GTIDs tell where to go on. */
     long start;
 
     /** The last row of the open transaction: the number of its event in the upper half, and its number there; 0 for none. */
@@ -57,11 +57,11 @@ final class Position {
                 read.offset(),
                 "created",
                 createdMs,
-                "row",
+                "start", start, "row",
                 row,
                 "layouts",
                 layouts));
-        stored.putAll(gtids == null ? Map.of("start", start) : Map.of("gtids", gtids.toString(), "seen", seen));
+        stored.putAll(gtids == null ? Map.of() : Map.of("gtids", gtids.toString(), "seen", seen));
         return stored;
     }
 }

@@ -120,7 +120,7 @@ final class Transactions {
     private void advance() {
         addOpenTo(position.gtids);
         position.row = transaction.hasBegun ? 0 : position.row;
-        position.start = place.offset();
+        position.start = place.isBefore(position.read) ? position.start : place.offset();
         noteRead();
         reached = place;
         tables.onReached(place);
