@@ -20,12 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or a signal. */
 @Tag("long")
-class PostgresLogTest extends SourceFixture {
+class PostgresLogTest extends LogFixture {
 
     private static final String LONG = "repeat('x', 9000)";
-    private static final Set<String> ROUTINE = Set.of("FOLLOW", "STORE", "COMMIT", "PROGRESS", "CAUGHT_UP");
+    
 
     PostgresLogTest() {
         super(TestDatabase.POSTGRESQL);
@@ -33,44 +32,11 @@ class PostgresLogTest extends SourceFixture {
 
     @BeforeEach
     void prepare() {
-        source.set(
-                "name=shop",
-                "mode=auto",
-                "pk.mode=auto",
-                "poll.interval.ms=-1",
-                "timestamp.granularity=exact_local",
-                "table.description=true",
-                "mirror.enable=true",
-                "mirror.comparison=true");
+        
         sql(
                 "create table t (id int primary key, v text, big text)",
                 "alter table t alter big set storage external",
                 "insert into t values (1, 'a', " + LONG + ")");
-    }
-
-    private static String word(SourceRecord record) {
-        if (record.topic() == null) {
-            return MirrorSignal.of(record).name();
-        }
-        return record.value() == null ? "-" + record.key() : record.key() + "=" + TestSource.field(record, "v");
-    }
-
-    private static String words(List<SourceRecord> records) {
-        return records.stream()
-                .map(PostgresLogTest::word)
-                .filter(word -> !ROUTINE.contains(word))
-                .collect(Collectors.joining(" "));
-    }
-
-    private List<SourceRecord> until(String word) {
-        return source.readUntil(
-                records -> records.stream().anyMatch(record -> word(record).equals(word)));
-    }
-
-    /** Starts a task, and reads until it has caught up. */
-    private List<SourceRecord> run() {
-        source.start();
-        return until("CAUGHT_UP");
     }
 
     /** Returns the records for statements that run while the mirror is stopped. */

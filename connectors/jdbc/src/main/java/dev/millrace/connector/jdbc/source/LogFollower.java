@@ -227,7 +227,11 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             }
         } else if (event instanceof LogEvent.Untold untold) {
             untold.tables().forEach(name -> onUntold(tables.get(name)));
-        } else {
+        } else if (event instanceof LogEvent.Respelled respelled) {
+ for (TableName name : respelled.tables()) {
+ mute(tables.get(name));
+ }
+} else {
             refresh();
         }
     }
@@ -246,10 +250,21 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void onUntold(@Nullable MirroredTable table) {
         if (table != null) {
-            table.hasMissedChange = true;
+            table.nextState = table.nextState == State.MUTED ? State.MUTED : State.STALE;
             if (table.state == State.EQUAL) {
                 tables.move(table, State.STALE);
             }
+        }
+    }
+
+    /** A target may take 'a' and 'A' for one key, so it needs the tombstone of the old one first. */
+    private void mute(@Nullable MirroredTable table) throws SQLException {
+        if (table != null && config.workerCompares) {
+            if (table.state != State.MUTED && readings.includes(table)) {
+                send(List.of(readings.cancel(0)));
+            }
+            table.nextState = State.MUTED;
+            tables.move(table, State.MUTED);
         }
     }
 

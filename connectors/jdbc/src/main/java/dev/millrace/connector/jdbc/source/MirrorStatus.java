@@ -26,7 +26,7 @@ final class MirrorStatus {
 
     private static String phase(MirroredTable table, boolean isRead) {
         return switch (table.state) {
-            case UNLOADED, MUTED -> table.hasBeenRead ? "compared" : isRead ? "loading" : "waiting";
+            case UNLOADED, MUTED -> table.hasBeenRead && !table.isLogged() ? "compared" : isRead ? "loading" : "waiting";
             case STALE -> "reading again";
             case EQUAL -> "following";
         };

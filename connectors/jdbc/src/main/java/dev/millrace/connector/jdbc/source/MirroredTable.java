@@ -64,8 +64,8 @@ final class MirroredTable {
     /** The offset of a first load that has sent some rows; empty otherwise. */
     Map<String, ?> progress = Map.of();
 
-    /** Whether the topic has missed a change since the last reading began. */
-    boolean hasMissedChange;
+    /** The state after the present reading. It is not {@code EQUAL} if the topic has missed a change since that began. */
+    State nextState = State.EQUAL;
 
     /** Whether the topic has the rows of another table, or other keys. */
     boolean isReplacement;

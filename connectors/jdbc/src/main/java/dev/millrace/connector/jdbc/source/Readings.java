@@ -166,7 +166,7 @@ final class Readings {
 
     private Phase begin() throws SQLException {
         MirroredTable first = read.get(0);
-        first.hasMissedChange = false;
+        first.nextState = State.EQUAL;
         MirrorSignal signal = first.state == State.STALE
                 ? MirrorSignal.READ_AMID_CHANGES
                 : first.progress.isEmpty() ? MirrorSignal.READ : MirrorSignal.READ_ON;
@@ -261,8 +261,8 @@ final class Readings {
             table.failures = 0;
             if (table.isLogged()) {
                 // Untold changes may come all the time, so a table rests as long as it was read.
-                table.dueAtMs = table.state == State.STALE ? nowMs + (nowMs - startMs) : nowMs;
-                tables.move(table, table.hasMissedChange ? State.STALE : State.EQUAL);
+                table.dueAtMs = table.state == State.STALE || table.nextState == State.MUTED ? nowMs + (nowMs - startMs) : nowMs;
+                tables.move(table, table.nextState);
             } else {
                 table.dueAtMs = schedule.nextStartMs(startMs, nowMs);
             }

@@ -35,7 +35,7 @@ final class Cascades {
     }
 
     /** @param columns the changed ones; null for a delete */
-    private record Effect(TableName table, @Nullable BitSet columns) {}
+    record Effect(TableName table, @Nullable BitSet columns) {}
 
     private final Map<TableName, List<Reference>> byParent = new HashMap<>();
     private final Map<TableName, String> obstacles = new HashMap<>();
@@ -120,10 +120,14 @@ final class Cascades {
     }
 
     /** Returns the tables that an update of these columns reaches; for null, a delete. */
-    Set<TableName> reachedBy(TableName table, @Nullable BitSet columns) {
+    private Set<TableName> reachedBy(TableName table, @Nullable BitSet columns) {
+        return effects(table, columns).stream().map(Effect::table).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    Set<Effect> effects(TableName table, @Nullable BitSet columns) {
         Set<Effect> effects = new HashSet<>();
         spread(table, columns, effects);
-        return effects.stream().map(Effect::table).collect(Collectors.toCollection(HashSet::new));
+        return effects;
     }
 
     private void spread(TableName table, @Nullable BitSet columns, Set<Effect> effects) {

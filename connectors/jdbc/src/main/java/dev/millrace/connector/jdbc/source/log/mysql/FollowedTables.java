@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.log.mysql;
 
+import java.util.BitSet;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.Arrays;
@@ -150,6 +151,15 @@ final class FollowedTables {
         }
         table.isReported = true;
         return true;
+    }
+
+    /** Returns whether a cascade updates text in the primary key of a followed table. */
+    boolean changesTextKey(Cascades.Effect effect) {
+        Followed table = tables.get(effect.table());
+        BitSet changed = effect.columns();
+        return table != null && changed != null && table.layout.columns().stream()
+                .anyMatch(column -> changed.get(column.place()) && !column.charset().isEmpty()
+                        && table.described.relation().primaryKey().contains(column.name()));
     }
 
     Cascades cascades() {

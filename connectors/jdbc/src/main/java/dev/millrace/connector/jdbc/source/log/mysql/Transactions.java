@@ -223,9 +223,16 @@ final class Transactions {
         transaction.touched.add(map.table());
         if (transaction.xid == null) {
             if (rows.hidesCascades() && tables.cascades().parents().contains(map.table())) {
-                transaction.untold.addAll(tables.cascades().reachedBy(map.table(), rows.changedColumns(map.formats())));
+                tables.cascades().effects(map.table(), rows.changedColumns(map.formats())).forEach(this::onCascade);
             }
             open = new OpenRows(map, rows);
+        }
+    }
+
+    private void onCascade(Cascades.Effect effect) {
+        transaction.untold.add(effect.table());
+        if (tables.changesTextKey(effect)) {
+            ready.add(new LogEvent.Respelled(tables.among(Set.of(effect.table()))));
         }
     }
 

@@ -1,0 +1,95 @@
+package dev.millrace.connector.jdbc;
+
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.awaitility.Awaitility;
+import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.MirrorSignal;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("long")
+class MariaDbLogTest extends LogFixture {
+
+    private static ServerProcess server;
+
+    MariaDbLogTest() { super(TestDatabase.MARIADB); }
+
+    @BeforeAll
+    static void startServer() {
+        server = MariaDbServer.installed("--log-bin=changes", "--binlog-format=ROW");
+    }
+
+    @AfterAll
+    static void stopServer() {
+        Optional.ofNullable(server).ifPresent(ServerProcess::close);
+    }
+
+    @Override
+    String newDatabase() { return server.newDatabase(); }
+
+    @BeforeEach
+    void prepare() {
+        source.set("table.whitelist=t");
+        sql("create table p (id varchar(5) primary key)",
+            "create table t (id varchar(5) primary key, v int, foreign key (id) references p (id) on update cascade on delete cascade)",
+            "insert into p values ('a'), ('b')", "insert into t values ('a', 1), ('b', 1)");
+    }
+
+    @Test
+    void no_change_with_a_cascaded_text_key_precedes_the_comparison() {
+        run();
+        source.close();
+        sql("update p set id = 'A' where id = 'a'", "update t set v = 2");
+
+        assertThat(words(run())).isEqualTo("READ A=2 b=2 COMPARE_ASIDE");
+        sql("delete from t where id = 'b'");
+        assertThat(words(until("-b"))).isEqualTo("-b");
+    }
+
+    @Test
+    void the_child_of_a_versioned_table_is_compared() {
+        sql("alter table p add system versioning");
+        run();
+        source.close();
+        sql("delete from p where id = 'a'");
+
+        assertThat(words(run())).isEqualTo("READ b=1 COMPARE_ASIDE");
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("system-versioned"));
+    }
+
+    @Test
+    void a_dump_that_is_restored_past_the_log_is_read() {
+        run();
+        source.close();
+        String created = creationTime();
+        Awaitility.await().until(() -> {
+            sql("set sql_log_bin = 0", "create or replace table t (id varchar(5) primary key, v int)");
+            return !creationTime().equals(created);
+        });
+        sql("insert into t values ('c', 3)");
+
+        assertThat(words(run())).isEqualTo("READ_AMID_CHANGES c=3 COMPARE_ASIDE");
+    }
+
+    private String creationTime() {
+        return database.select("select create_time from information_schema.tables where table_schema = database() and table_name = 't'").mapTo(String.class).one();
+    }
+}
