@@ -64,6 +64,25 @@ class MariaDbLogTest extends LogFixture {
         assertThat(words(until("-b"))).isEqualTo("-b");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void after_a_gap_the_changes_during_the_reading_are_in_its_group(boolean isKilled) {
+        sql("create table u (id int primary key, v int) select seq id, 0 v from seq_1_to_1500");
+        source.set("table.whitelist=t,u");
+        run();
+        source.close();
+        source.offsets.put(Mirror.LOG, Map.of("server", "lost/"));
+        source.set("batch.max.rows=20").start();
+        until("READ");
+        sql("update u set v = 1", "update t set v = 2");
+        if (isKilled) {
+            source.start();
+        }
+        until("COMPARE");
+
+        assertThat(words(until("COMMIT"))).startsWith("1=1").endsWith("1500=1 a=2 b=2");
+    }
+
     @Test
     void the_child_of_a_versioned_table_is_compared() {
         sql("alter table p add system versioning");

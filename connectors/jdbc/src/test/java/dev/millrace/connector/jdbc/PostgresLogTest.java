@@ -326,6 +326,27 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void a_text_in_a_wrong_encoding_holds_up_only_its_table_and_only_until_it_is_corrected() {
+        sql("create database ascii encoding 'SQL_ASCII' template template0");
+        url = url.replace(value("current_database()"), "ascii");
+        database.close();
+        database = session();
+        source.set("connection.url=" + url);
+        sql("create table t (id int primary key, v text)", "create table u (like t including all)");
+        run();
+        sql("insert into t values (1, E'caf\\xe9')", "insert into u values (7, 'a')");
+        assertThatThrownBy(() -> until("7=a")).hasMessageContaining("is gone");
+        source.start();
+        until("COMPARE_ASIDE");
+        sql("delete from u");
+        until("-7");
+        stop();
+        sql("update t set v = 'cafe'");
+
+        assertThat(words(run())).contains("READ 1=cafe COMPARE_ASIDE");
+    }
+
+    @Test
     void a_truncation_after_changes_that_are_sent_already_becomes_a_reading() {
         assertThat(words(after(
                         "insert into t select generate_series(2, 3000); truncate t; insert into t values (2, 'c')")))

@@ -33,6 +33,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Has a digest of the settings that shape the records. With others, all tables are compared once. */
     private static final Map<String, String> SETTINGS = Map.of(Mirror.PARTITION, "#settings");
 
+    /** Tells whether the last load has followed an earlier position, so that the targets are in use. */
+    private static final Map<String, String> LOAD = Map.of(Mirror.PARTITION, "#load");
+
     private static final long CHECK_MS = 2_000;
     private static final int CHECK_PAUSE_PER_WORK = 20;
     private static final long CHECK_PAUSE_MS_MAX = 15_000;
@@ -83,6 +86,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** The end of the log at an earlier time. */
     private BooleanSupplier mark = () -> false;
 
+/** No group ends before the log has passed it. */
+ private BooleanSupplier groupMark = () -> true;
+
     LogFollower(
             SourceConfig config,
             Relations relations,
@@ -127,11 +133,14 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             requireComparisons("changes may be missing, because " + loss);
             LOG.warn("All tables are read again, because {}. No change is lost.", loss);
         }
-        if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
-            readings.loadIn(log.begin(), !stored.isEmpty());
+        List<String> snapshot = List.of();
+if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
+            snapshot = log.begin();
+ batches.store(LOAD, Map.of("again", !stored.isEmpty()));
             tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, State.UNLOADED));
             batches.store(SETTINGS, settings);
         }
+ readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));
         follow();
         send(List.of(MirrorSignal.FOLLOW.toRecord(List.of())));
         flush();
@@ -212,7 +221,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
 
     private void take(LogEvent event, long nowMs) throws SQLException {
         if (event instanceof LogEvent.Commit commit) {
-            isWhole = isWhole || commit.isExact() || nowMs - wholeAtMs > INEXACT_MS;
+            isWhole = isWhole || (groupMark.getAsBoolean() && (commit.isExact() || nowMs - wholeAtMs > INEXACT_MS));
             if (commit.timeMs() != 0) {
                 status.readUntilMs = commit.timeMs() - serverAheadMs;
             }
@@ -345,6 +354,13 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         List<SourceRecord> batch = takeBatch();
         batch.add(signal);
         send(batch);
+    }
+
+    @Override
+    public void extendGroup(BooleanSupplier end) {
+        groupMark = end;
+        isWhole = end.getAsBoolean();
+        owesCommit = true;
     }
 
     private void flush() throws SQLException {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import java.util.function.BooleanSupplier;
 import dev.millrace.connector.jdbc.source.MirroredTable.State;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
@@ -37,6 +38,9 @@ final class Readings {
     interface Host {
         /** Sends a signal behind all changes so far. */
         void signal(SourceRecord signal) throws SQLException;
+
+        /** Keeps the group of the last signal open until the log has passed a {@link ChangeLog#mark}. */
+        void extendGroup(BooleanSupplier end);
 
         /** Looks at the catalog, which may {@link Readings#cancel} the reading. */
         void refresh() throws SQLException;
@@ -147,7 +151,7 @@ final class Readings {
 
     private boolean isReadWith(MirroredTable table, MirroredTable first) {
         return first.isLogged()
-                ? holdsLog && loadsTogether && table.state == State.UNLOADED
+                ? holdsLog && loadsTogether && table.state == State.UNLOADED && table.progress.isEmpty() && first.progress.isEmpty()
                 : !table.isLogged() && table.dueAtMs <= nowMs && table.failures + first.failures == 0;
     }
 
@@ -221,7 +225,10 @@ final class Readings {
         if (read.isEmpty()) {
             return null;
         }
-        if (failure != null && holdsLog) {
+        if (failure instanceof UnreadableException && holdsLog && loadsTogether) {
+            // Each is then read alone, so the readable ones go on.
+            read.forEach(table -> tables.move(table, State.MUTED));
+        } else if (failure != null && holdsLog) {
             throw failure;
         }
         if (failure != null) {
@@ -246,13 +253,25 @@ final class Readings {
     private Phase compare() throws SQLException {
         if (holdsLog) {
             host.signal(MirrorSignal.COMPARE.toRecord(topics()));
-            return this::end;
-        }
+            return loadsTogether && snapshot.isEmpty() ? this::endWithoutSnapshot : this::end;
+}
         long count = offsets.committed(COMPARED).get("count") instanceof Number last ? last.longValue() : 0;
         Map<String, Long> done = Map.of("count", Math.max(count + 1, nowMs));
         host.signal(MirrorSignal.COMPARE_ASIDE.toRecord(topics(), COMPARED, done));
         isComparing = true;
         return after(() -> offsets.committed(COMPARED).equals(done), this::end);
+    }
+
+    /** The rows are from different moments. Together with the changes up to the last query, they are from one. */
+    private @Nullable Phase endWithoutSnapshot() throws SQLException {
+        end();
+        holdsLog = tables.all().stream().anyMatch(table -> table.state == State.UNLOADED);
+        if (holdsLog) {
+            return null;
+        }
+        BooleanSupplier mark = log.mark();
+        host.extendGroup(mark);
+        return after(mark::getAsBoolean, () -> null);
     }
 
     private @Nullable Phase end() {
