@@ -347,6 +347,53 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void a_lookup_in_a_locked_table_becomes_a_reading_whose_wait_is_the_delay() {
+        sql("create table u (id int primary key, v text)", "insert into u select generate_series(2, 100), 'a'");
+        source.set("batch.max.rows=1").start();
+        until("2=a");
+        sql("update t set v = 'b'", "delete from u where id = 7");
+        try (Handle locker = session()) {
+            locker.begin().execute("lock t");
+            until("-7");
+            until("READ_AMID_CHANGES");
+            source.poll();
+            assertThat(source.delayMs()).isPositive();
+            locker.commit();
+        }
+
+        until("1=b");
+        source.readUntil(records -> source.delayMs() == 0);
+    }
+
+    @Test
+    void the_first_load_waits_for_an_open_writer_and_has_its_rows() {
+        try (Handle writer = session()) {
+            writer.begin().execute("update t set v = 'b'");
+            source.start();
+            await("exists (select from pg_stat_activity where datname = current_database() and wait_event = 'transactionid')");
+            writer.commit();
+        }
+
+        assertThat(words(until("CAUGHT_UP"))).isEqualTo("READ 1=b COMPARE");
+    }
+
+    @Test
+    void a_reading_that_waits_for_a_writer_lets_another_go_first() {
+        run();
+        stop();
+        sql("alter table t add n int");
+        try (Handle writer = session()) {
+            writer.begin().execute("update t set v = 'b'");
+            source.start();
+            until("READ_AMID_CHANGES");
+            sql("create table later (id int primary key, v text); insert into later values (7, 'a')");
+
+            assertThat(words(until("7=a"))).endsWith("CANCEL READ 7=a");
+            writer.rollback();
+        }
+    }
+
+    @Test
     void a_truncation_after_changes_that_are_sent_already_becomes_a_reading() {
         assertThat(words(after(
                         "insert into t select generate_series(2, 3000); truncate t; insert into t values (2, 'c')")))

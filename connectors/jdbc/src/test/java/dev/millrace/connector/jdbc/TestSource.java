@@ -108,7 +108,11 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
                 .metricValue();
     }
 
-    boolean isCaughtUp() {
+    long delayMs() {
+ return (Long) metrics.metric(metrics.metricName("mirror-delay-ms", "plugins")).metricValue();
+}
+
+boolean isCaughtUp() {
         return metrics.metric(metrics.metricName("caught-up", "plugins"))
                 .metricValue()
                 .equals(1);

@@ -86,7 +86,7 @@ public final class JdbcSourceTask extends SourceTask {
         addMetric(
                 "mirror-delay-ms",
                 "The age of the oldest unread change.",
-                () -> Math.max(0, clock.millis() - status.readUntilMs));
+                () -> Math.max(0, clock.millis() - Math.min(status.readUntilMs, status.behindSinceMs)));
         addMetric(
                 "mirror-retained-bytes",
                 "The log that the database keeps for the mirror, or -1.",

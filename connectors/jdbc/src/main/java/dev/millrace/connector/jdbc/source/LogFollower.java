@@ -189,6 +189,7 @@ if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equa
             readingStepAtMs = nowMs + READING_STEP_MS;
             readings.step(nowMs);
             status.workerIsBusy = readings.isComparing();
+ status.behindSinceMs = readings.behindSinceMs();
             noteProgress();
         }
         if (nowMs >= checkAtMs) {

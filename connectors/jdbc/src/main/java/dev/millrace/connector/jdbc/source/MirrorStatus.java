@@ -14,7 +14,10 @@ final class MirrorStatus {
     /** The time up to which the source's transactions have been read; {@link Long#MAX_VALUE} if none is known to be unread. */
     volatile long readUntilMs = Long.MAX_VALUE;
 
-    /** Whether the worker has other work, so that a poll should not wait. */
+    /** As {@link Readings#behindSinceMs}. */
+ volatile long behindSinceMs = Long.MAX_VALUE;
+
+/** Whether the worker has other work, so that a poll should not wait. */
     volatile boolean workerIsBusy;
 
     void show(Collection<MirroredTable> tables, Readings readings) {

@@ -73,7 +73,10 @@ final class MirroredTable {
     /** The readings in a row that have failed, or have given up waiting for a writer. */
     int failures;
 
-    boolean hasBeenRead;
+    /** The time from which the topic lacks a reading; {@link Long#MAX_VALUE} if it lacks none. */
+ long behindSinceMs = Long.MAX_VALUE;
+
+boolean hasBeenRead;
     long dueAtMs;
 
     MirroredTable(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described, TableVersion version) {

@@ -116,6 +116,18 @@ final class Readings {
         return read.contains(table);
     }
 
+    /** Returns the time since which a table waits for a reading, or will; {@link Long#MAX_VALUE} without one. */
+    long behindSinceMs() {
+        long sinceMs = Long.MAX_VALUE;
+        for (MirroredTable table : tables.all()) {
+            if (table.state != State.EQUAL && table.behindSinceMs == Long.MAX_VALUE) {
+                table.behindSinceMs = nowMs;
+            }
+            sinceMs = Math.min(sinceMs, table.behindSinceMs);
+        }
+        return sinceMs;
+    }
+
     void step(long timeMs) throws SQLException {
         nowMs = timeMs;
         Phase before;
@@ -282,8 +294,10 @@ final class Readings {
                 // Untold changes may come all the time, so a table rests as long as it was read.
                 table.dueAtMs = table.state == State.STALE || table.nextState == State.MUTED ? nowMs + (nowMs - startMs) : nowMs;
                 tables.move(table, table.nextState);
+ table.behindSinceMs = table.state == State.EQUAL ? Long.MAX_VALUE : startMs;
             } else {
                 table.dueAtMs = schedule.nextStartMs(startMs, nowMs);
+ table.behindSinceMs = table.dueAtMs;
             }
         }
         read = List.of();
