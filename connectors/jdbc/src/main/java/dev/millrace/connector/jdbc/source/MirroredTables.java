@@ -34,6 +34,9 @@ final class MirroredTables {
 
     private static final String TOPICS = "topics";
 
+/** Has a hash of each table's name. */
+ private static final String NAMES = "names";
+
     private final SourceConfig config;
     private final Relations relations;
     private final ChangeLog log;
@@ -94,7 +97,7 @@ final class MirroredTables {
     private Map<TableName, MirroredTable> describe(Inheritance inheritance) throws SQLException {
         Map<TableName, TableVersion> present = log.versions();
 
-        Set<String> stored = storedTopics();
+        Set<String> stored = stored(TOPICS);
         relations.session().database().contact().onSuccess(this);
         Map<QualifiedName, TopicNames.Topic> topics = topicsOf(inheritance.tables());
         selectedTopics = topics.values().stream().map(TopicNames.Topic::name).collect(Collectors.toSet());
@@ -129,21 +132,38 @@ final class MirroredTables {
         return described;
     }
 
-    /** New tables wait while the name of one clashes with another. */
+    /** A new table waits while its name clashes with that of a mirrored one. */
     private Map<QualifiedName, TopicNames.Topic> topicsOf(List<QualifiedName> names) {
         try {
             return config.topics.of(names, config.tables);
         } catch (SettingException clash) {
-            if (isFirst) {
+            if (out.offset(PARTITION).isEmpty()) {
                 throw clash;
             }
-            relations.session().database().contact().onRetry(this, String.valueOf(clash.getMessage()));
-            return config.topics.of(
-                    names.stream()
-                            .filter(name -> tables.containsKey(name.name()))
-                            .toList(),
-                    config.tables);
+            return config.topics.of(withoutClashes(names), config.tables);
         }
+    }
+
+    private List<QualifiedName> withoutClashes(List<QualifiedName> names) {
+        Set<String> mirrored = stored(NAMES);
+        List<QualifiedName> taken = new ArrayList<>(names);
+        taken.removeIf(name -> !mirrored.contains(hash(name.name())));
+        for (QualifiedName name : names.stream().filter(each -> !taken.contains(each)).toList()) {
+            try {
+                taken.add(name);
+                config.topics.of(taken, config.tables);
+            } catch (SettingException clash) {
+                taken.remove(name);
+                String message = "table " + name + " is not mirrored: " + clash.reason();
+                warn(message);
+                relations.session().database().contact().onRetry(this, message);
+            }
+        }
+        return taken;
+    }
+
+    private static String hash(TableName name) {
+        return Integer.toHexString(name.parts().hashCode());
     }
 
     /** A new table may still lack its grants, which must not stop the others. */
@@ -174,15 +194,15 @@ final class MirroredTables {
         }
     }
 
-    private Set<String> storedTopics() {
-        return out.offset(PARTITION).get(TOPICS) instanceof String topics && !topics.isEmpty()
-                ? new TreeSet<>(List.of(topics.split(",", -1)))
+    private Set<String> stored(String field) {
+        return out.offset(PARTITION).get(field) instanceof String list && !list.isEmpty()
+                ? new TreeSet<>(List.of(list.split(",", -1)))
                 : new TreeSet<>();
     }
 
     /** Has the log follow the present tables, stores their states, and tells the user of those that it can't follow. */
     void follow() throws SQLException {
-        Set<String> gone = storedTopics();
+        Set<String> gone = stored(TOPICS);
         gone.removeAll(selectedTopics);
         Map<String, List<TableName>> compared = new TreeMap<>();
         for (MirroredTable table : all()) {
@@ -197,7 +217,7 @@ final class MirroredTables {
         }
         out.store(
                 PARTITION,
-                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(","))));
+                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(",")), NAMES, tables.keySet().stream().map(MirroredTables::hash).collect(Collectors.joining(","))));
         log.follow(all().stream()
                 .filter(MirroredTable::isLogged)
                 .map(MirroredTable::logged)

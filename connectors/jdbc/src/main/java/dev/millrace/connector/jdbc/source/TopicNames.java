@@ -73,7 +73,7 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
                 throw new SettingException(
                         SourceSettings.TOPIC_FORMAT,
                         "tables " + other + " and " + table + " would share the topic " + prefix + spelling
-                                + "; set it to ${schema}.${table}, or leave one table out");
+                                + "; set " + SourceSettings.TOPIC_FORMAT + " to ${schema}.${table}, or leave one table out");
             }
             topics.put(
                     table,
@@ -121,7 +121,7 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
                         SourceSettings.TABLE_HEADER,
                         "tables " + other + " and " + table
                                 + " differ in letter case only, so a sink would write them to"
-                                + " one table; rename one, or create both in the target and set this to false");
+                                + " one table; rename one, leave one out, or create both in the target and set " + SourceSettings.TABLE_HEADER + "=false");
             }
         }
     }
