@@ -1,34 +1,24 @@
 package dev.millrace.connector.jdbc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
-import java.io.StringReader;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or a signal. */
 abstract class LogFixture extends SourceFixture {
 
-private static final Set<String> ROUTINE = Set.of("FOLLOW", "STORE", "COMMIT", "PROGRESS", "CAUGHT_UP");
+    private static final Set<String> ROUTINE = Set.of("FOLLOW", "STORE", "COMMIT", "PROGRESS", "CAUGHT_UP");
 
-LogFixture(TestDatabase kind) { super(kind); }
+    LogFixture(TestDatabase kind) {
+        super(kind);
+    }
 
-@BeforeEach
-final void followLog() { source.set(
+    @BeforeEach
+    final void followLog() {
+        source.set(
                 "name=shop",
                 "mode=auto",
                 "pk.mode=auto",
@@ -36,7 +26,8 @@ final void followLog() { source.set(
                 "timestamp.granularity=exact_local",
                 "table.description=true",
                 "mirror.enable=true",
-                "mirror.comparison=true"); }
+                "mirror.comparison=true");
+    }
 
     static String word(SourceRecord record) {
         if (record.topic() == null) {
@@ -62,5 +53,4 @@ final void followLog() { source.set(
         source.start();
         return until("CAUGHT_UP");
     }
-
 }

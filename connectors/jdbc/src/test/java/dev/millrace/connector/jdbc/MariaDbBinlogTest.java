@@ -102,7 +102,11 @@ class MariaDbBinlogTest extends BinlogSuite {
         BinlogReader reader = begin();
         sql("set gtid_domain_id = 7, gtid_seq_no = 100", "insert into t values (1, 1, 1)");
         reader.read();
-        sql("set gtid_seq_no = 50", "insert into t values (2, 2, 2)", "flush binary logs", "insert into t values (3, 3, 3)");
+        sql(
+                "set gtid_seq_no = 50",
+                "insert into t values (2, 2, 2)",
+                "flush binary logs",
+                "insert into t values (3, 3, 3)");
 
         assertThat(resume(reader).read()).containsExactly("t +2,2,2", "t +3,3,3");
     }

@@ -1,24 +1,13 @@
 package dev.millrace.connector.jdbc;
 
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.awaitility.Awaitility;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
-import java.io.StringReader;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
+import java.util.Map;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +19,9 @@ class MariaDbLogTest extends LogFixture {
 
     private static ServerProcess server;
 
-    MariaDbLogTest() { super(TestDatabase.MARIADB); }
+    MariaDbLogTest() {
+        super(TestDatabase.MARIADB);
+    }
 
     @BeforeAll
     static void startServer() {
@@ -43,14 +34,18 @@ class MariaDbLogTest extends LogFixture {
     }
 
     @Override
-    String newDatabase() { return server.newDatabase(); }
+    String newDatabase() {
+        return server.newDatabase();
+    }
 
     @BeforeEach
     void prepare() {
         source.set("table.whitelist=t");
-        sql("create table p (id varchar(5) primary key)",
-            "create table t (id varchar(5) primary key, v int, foreign key (id) references p (id) on update cascade on delete cascade)",
-            "insert into p values ('a'), ('b')", "insert into t values ('a', 1), ('b', 1)");
+        sql(
+                "create table p (id varchar(5) primary key)",
+                "create table t (id varchar(5) primary key, v int, foreign key (id) references p (id) on update cascade on delete cascade)",
+                "insert into p values ('a'), ('b')",
+                "insert into t values ('a', 1), ('b', 1)");
     }
 
     @Test
@@ -109,6 +104,9 @@ class MariaDbLogTest extends LogFixture {
     }
 
     private String creationTime() {
-        return database.select("select create_time from information_schema.tables where table_schema = database() and table_name = 't'").mapTo(String.class).one();
+        return database.select(
+                        "select create_time from information_schema.tables where table_schema = database() and table_name = 't'")
+                .mapTo(String.class)
+                .one();
     }
 }

@@ -55,7 +55,8 @@ class MySqlBinlogTest extends BinlogSuite {
     @Test
     void a_column_that_the_user_cannot_see_is_passed_over() throws Exception {
         sql("alter table t modify a int invisible first");
-        BinlogReader reader = reader(newUser("select (id, b) on t", "replication slave, replication client on *.*")).begin();
+        BinlogReader reader = reader(newUser("select (id, b) on t", "replication slave, replication client on *.*"))
+                .begin();
         sql("insert into t (id, a, b) values (1, 2, 3)", "delete from t");
 
         assertThat(reader.read()).containsExactly("t +1,3", "t -1");

@@ -7,7 +7,6 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.io.StringReader;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PostgresLogTest extends LogFixture {
 
     private static final String LONG = "repeat('x', 9000)";
-    
 
     PostgresLogTest() {
         super(TestDatabase.POSTGRESQL);
@@ -32,7 +30,7 @@ class PostgresLogTest extends LogFixture {
 
     @BeforeEach
     void prepare() {
-        
+
         sql(
                 "create table t (id int primary key, v text, big text)",
                 "alter table t alter big set storage external",
@@ -253,16 +251,20 @@ class PostgresLogTest extends LogFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "create table brief partition of t for values in (2); insert into t values (2, 'a'); drop table brief",
-        "alter type mood rename value 'a' to 'b'; update t set v = v; alter type mood rename value 'b' to 'a'",
-        "alter table rest replica identity full; alter table t replica identity full, drop constraint t_pkey;"
-            + " insert into t values (1); delete from t where v is null; alter table t add primary key (id)"
-    })
+    @ValueSource(
+            strings = {
+                "create table brief partition of t for values in (2); insert into t values (2, 'a'); drop table brief",
+                "alter type mood rename value 'a' to 'b'; update t set v = v; alter type mood rename value 'b' to 'a'",
+                "alter table rest replica identity full; alter table t replica identity full, drop constraint t_pkey;"
+                        + " insert into t values (1); delete from t where v is null; alter table t add primary key (id)"
+            })
     void a_change_of_the_catalog_that_is_undone_is_noticed(String change) {
-        sql("drop table t", "create type mood as enum ('a')",
-            "create table t (id int primary key, v mood) partition by list (id)",
-            "create table rest partition of t default", "insert into t values (1, 'a')");
+        sql(
+                "drop table t",
+                "create type mood as enum ('a')",
+                "create table t (id int primary key, v mood) partition by list (id)",
+                "create table rest partition of t default",
+                "insert into t values (1, 'a')");
 
         assertThat(words(after(change))).endsWith("1=a COMPARE_ASIDE");
     }
@@ -271,8 +273,11 @@ class PostgresLogTest extends LogFixture {
     void a_key_that_changed_under_another_replica_identity_is_noticed() {
         sql("alter table t alter v set not null", "create unique index i on t (v)");
 
-        assertThat(words(after("alter table t replica identity using index i", "update t set id = 2", "alter table t replica identity default")))
-            .isEqualTo("READ_AMID_CHANGES 2=a COMPARE_ASIDE");
+        assertThat(words(after(
+                        "alter table t replica identity using index i",
+                        "update t set id = 2",
+                        "alter table t replica identity default")))
+                .isEqualTo("READ_AMID_CHANGES 2=a COMPARE_ASIDE");
     }
 
     @Test
@@ -338,8 +343,8 @@ class PostgresLogTest extends LogFixture {
         assertThatThrownBy(() -> until("7=a")).hasMessageContaining("is gone");
         source.start();
         until("COMPARE_ASIDE");
-        sql("delete from u");
-        until("-7");
+        sql("update u set v = 'b'");
+        until("7=b");
         stop();
         sql("update t set v = 'cafe'");
 
@@ -357,7 +362,7 @@ class PostgresLogTest extends LogFixture {
             until("-7");
             until("READ_AMID_CHANGES");
             source.poll();
-            assertThat(source.delayMs()).isPositive();
+            source.readUntil(records -> source.delayMs() > 500);
             locker.commit();
         }
 
@@ -370,7 +375,8 @@ class PostgresLogTest extends LogFixture {
         try (Handle writer = session()) {
             writer.begin().execute("update t set v = 'b'");
             source.start();
-            await("exists (select from pg_stat_activity where datname = current_database() and wait_event = 'transactionid')");
+            await(
+                    "exists (select from pg_stat_activity where datname = current_database() and wait_event = 'transactionid')");
             writer.commit();
         }
 
@@ -426,10 +432,13 @@ class PostgresLogTest extends LogFixture {
         sql("create table \"T\" (id int primary key); alter table t alter v type text using 'b'");
 
         assertThat(words(until("1=b"))).isEqualTo("READ_AMID_CHANGES 1=b");
-stop();
-sql("create table later (id int primary key, v text)", "insert into later values (7, 'a')", "insert into \"T\" values (9)");
-assertThat(words(run())).contains("7=a").doesNotContain("9=");
-assertThat(warnings.lines()).anyMatch(line -> line.startsWith("table public.T is not mirrored"));
+        stop();
+        sql(
+                "create table later (id int primary key, v text)",
+                "insert into later values (7, 'a')",
+                "insert into \"T\" values (9)");
+        assertThat(words(run())).contains("7=a").doesNotContain("9=");
+        assertThat(warnings.lines()).anyMatch(line -> line.startsWith("table public.T is not mirrored"));
     }
 
     @Test

@@ -109,10 +109,11 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     }
 
     long delayMs() {
- return (Long) metrics.metric(metrics.metricName("mirror-delay-ms", "plugins")).metricValue();
-}
+        return (Long)
+                metrics.metric(metrics.metricName("mirror-delay-ms", "plugins")).metricValue();
+    }
 
-boolean isCaughtUp() {
+    boolean isCaughtUp() {
         return metrics.metric(metrics.metricName("caught-up", "plugins"))
                 .metricValue()
                 .equals(1);

@@ -86,8 +86,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** The end of the log at an earlier time. */
     private BooleanSupplier mark = () -> false;
 
-/** No group ends before the log has passed it. */
- private BooleanSupplier groupMark = () -> true;
+    /** No group ends before the log has passed it. */
+    private BooleanSupplier groupMark = () -> true;
 
     LogFollower(
             SourceConfig config,
@@ -134,13 +134,13 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             LOG.warn("All tables are read again, because {}. No change is lost.", loss);
         }
         List<String> snapshot = List.of();
-if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
+        if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
             snapshot = log.begin();
- batches.store(LOAD, Map.of("again", !stored.isEmpty()));
+            batches.store(LOAD, Map.of("again", !stored.isEmpty()));
             tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, State.UNLOADED));
             batches.store(SETTINGS, settings);
         }
- readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));
+        readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));
         follow();
         send(List.of(MirrorSignal.FOLLOW.toRecord(List.of())));
         flush();
@@ -189,7 +189,7 @@ if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equa
             readingStepAtMs = nowMs + READING_STEP_MS;
             readings.step(nowMs);
             status.workerIsBusy = readings.isComparing();
- status.behindSinceMs = readings.behindSinceMs();
+            status.behindSinceMs = readings.behindSinceMs();
             noteProgress();
         }
         if (nowMs >= checkAtMs) {
@@ -238,10 +238,10 @@ if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equa
         } else if (event instanceof LogEvent.Untold untold) {
             untold.tables().forEach(name -> onUntold(tables.get(name)));
         } else if (event instanceof LogEvent.Respelled respelled) {
- for (TableName name : respelled.tables()) {
- mute(tables.get(name));
- }
-} else {
+            for (TableName name : respelled.tables()) {
+                mute(tables.get(name));
+            }
+        } else {
             refresh();
         }
     }

@@ -15,9 +15,9 @@ final class MirrorStatus {
     volatile long readUntilMs = Long.MAX_VALUE;
 
     /** As {@link Readings#behindSinceMs}. */
- volatile long behindSinceMs = Long.MAX_VALUE;
+    volatile long behindSinceMs = Long.MAX_VALUE;
 
-/** Whether the worker has other work, so that a poll should not wait. */
+    /** Whether the worker has other work, so that a poll should not wait. */
     volatile boolean workerIsBusy;
 
     void show(Collection<MirroredTable> tables, Readings readings) {
@@ -29,7 +29,8 @@ final class MirrorStatus {
 
     private static String phase(MirroredTable table, boolean isRead) {
         return switch (table.state) {
-            case UNLOADED, MUTED -> table.hasBeenRead && !table.isLogged() ? "compared" : isRead ? "loading" : "waiting";
+            case UNLOADED, MUTED ->
+                table.hasBeenRead && !table.isLogged() ? "compared" : isRead ? "loading" : "waiting";
             case STALE -> "reading again";
             case EQUAL -> "following";
         };

@@ -74,9 +74,9 @@ final class MirroredTable {
     int failures;
 
     /** The time from which the topic lacks a reading; {@link Long#MAX_VALUE} if it lacks none. */
- long behindSinceMs = Long.MAX_VALUE;
+    long behindSinceMs = Long.MAX_VALUE;
 
-boolean hasBeenRead;
+    boolean hasBeenRead;
     long dueAtMs;
 
     MirroredTable(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described, TableVersion version) {

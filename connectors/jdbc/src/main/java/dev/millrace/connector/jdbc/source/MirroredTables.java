@@ -34,8 +34,8 @@ final class MirroredTables {
 
     private static final String TOPICS = "topics";
 
-/** Has a hash of each table's name. */
- private static final String NAMES = "names";
+    /** Has a hash of each table's name. */
+    private static final String NAMES = "names";
 
     private final SourceConfig config;
     private final Relations relations;
@@ -148,7 +148,8 @@ final class MirroredTables {
         Set<String> mirrored = stored(NAMES);
         List<QualifiedName> taken = new ArrayList<>(names);
         taken.removeIf(name -> !mirrored.contains(hash(name.name())));
-        for (QualifiedName name : names.stream().filter(each -> !taken.contains(each)).toList()) {
+        for (QualifiedName name :
+                names.stream().filter(each -> !taken.contains(each)).toList()) {
             try {
                 taken.add(name);
                 config.topics.of(taken, config.tables);
@@ -217,7 +218,11 @@ final class MirroredTables {
         }
         out.store(
                 PARTITION,
-                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(",")), NAMES, tables.keySet().stream().map(MirroredTables::hash).collect(Collectors.joining(","))));
+                Map.of(
+                        TOPICS,
+                        all().stream().map(MirroredTable::topic).collect(Collectors.joining(",")),
+                        NAMES,
+                        tables.keySet().stream().map(MirroredTables::hash).collect(Collectors.joining(","))));
         log.follow(all().stream()
                 .filter(MirroredTable::isLogged)
                 .map(MirroredTable::logged)

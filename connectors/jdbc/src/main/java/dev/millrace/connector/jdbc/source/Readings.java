@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import java.util.function.BooleanSupplier;
 import dev.millrace.connector.jdbc.source.MirroredTable.State;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
@@ -17,6 +16,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +163,11 @@ final class Readings {
 
     private boolean isReadWith(MirroredTable table, MirroredTable first) {
         return first.isLogged()
-                ? holdsLog && loadsTogether && table.state == State.UNLOADED && table.progress.isEmpty() && first.progress.isEmpty()
+                ? holdsLog
+                        && loadsTogether
+                        && table.state == State.UNLOADED
+                        && table.progress.isEmpty()
+                        && first.progress.isEmpty()
                 : !table.isLogged() && table.dueAtMs <= nowMs && table.failures + first.failures == 0;
     }
 
@@ -266,7 +270,7 @@ final class Readings {
         if (holdsLog) {
             host.signal(MirrorSignal.COMPARE.toRecord(topics()));
             return loadsTogether && snapshot.isEmpty() ? this::endWithoutSnapshot : this::end;
-}
+        }
         long count = offsets.committed(COMPARED).get("count") instanceof Number last ? last.longValue() : 0;
         Map<String, Long> done = Map.of("count", Math.max(count + 1, nowMs));
         host.signal(MirrorSignal.COMPARE_ASIDE.toRecord(topics(), COMPARED, done));
@@ -292,12 +296,14 @@ final class Readings {
             table.failures = 0;
             if (table.isLogged()) {
                 // Untold changes may come all the time, so a table rests as long as it was read.
-                table.dueAtMs = table.state == State.STALE || table.nextState == State.MUTED ? nowMs + (nowMs - startMs) : nowMs;
+                table.dueAtMs = table.state == State.STALE || table.nextState == State.MUTED
+                        ? nowMs + (nowMs - startMs)
+                        : nowMs;
                 tables.move(table, table.nextState);
- table.behindSinceMs = table.state == State.EQUAL ? Long.MAX_VALUE : startMs;
+                table.behindSinceMs = table.state == State.EQUAL ? Long.MAX_VALUE : startMs;
             } else {
                 table.dueAtMs = schedule.nextStartMs(startMs, nowMs);
- table.behindSinceMs = table.dueAtMs;
+                table.behindSinceMs = table.dueAtMs;
             }
         }
         read = List.of();

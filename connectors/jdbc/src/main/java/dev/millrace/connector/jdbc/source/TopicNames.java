@@ -72,8 +72,8 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
             if (other != null && format.contains(TABLE)) {
                 throw new SettingException(
                         SourceSettings.TOPIC_FORMAT,
-                        "tables " + other + " and " + table + " would share the topic " + prefix + spelling
-                                + "; set " + SourceSettings.TOPIC_FORMAT + " to ${schema}.${table}, or leave one table out");
+                        "tables " + other + " and " + table + " would share the topic " + prefix + spelling + "; set "
+                                + SourceSettings.TOPIC_FORMAT + " to ${schema}.${table}, or leave one table out");
             }
             topics.put(
                     table,
@@ -121,7 +121,8 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
                         SourceSettings.TABLE_HEADER,
                         "tables " + other + " and " + table
                                 + " differ in letter case only, so a sink would write them to"
-                                + " one table; rename one, leave one out, or create both in the target and set " + SourceSettings.TABLE_HEADER + "=false");
+                                + " one table; rename one, leave one out, or create both in the target and set "
+                                + SourceSettings.TABLE_HEADER + "=false");
             }
         }
     }

@@ -97,8 +97,8 @@ final class Cascades {
         List<String> names = Names.of(list);
         BitSet columns = new BitSet();
         for (DeclaredColumn column : layout.columns()) {
- columns.set(column.place(), names.stream().anyMatch(column.name()::equalsIgnoreCase));
-}
+            columns.set(column.place(), names.stream().anyMatch(column.name()::equalsIgnoreCase));
+        }
         return columns;
     }
 

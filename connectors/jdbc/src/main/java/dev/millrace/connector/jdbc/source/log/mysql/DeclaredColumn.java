@@ -18,7 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param expression of a virtual column; else empty
  */
 record DeclaredColumn(
-        String name, int place, String type, String declaration, String charset, int scale, int padding, String expression) {
+        String name,
+        int place,
+        String type,
+        String declaration,
+        String charset,
+        int scale,
+        int padding,
+        String expression) {
 
     private static final Pattern LABEL = Pattern.compile("'((?:[^']|'')*+)'");
     private static final Pattern ESCAPE = Pattern.compile("['\\\\](.)");

@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.source.log.mysql;
 
-import java.util.BitSet;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -157,9 +157,12 @@ final class FollowedTables {
     boolean changesTextKey(Cascades.Effect effect) {
         Followed table = tables.get(effect.table());
         BitSet changed = effect.columns();
-        return table != null && changed != null && table.layout.columns().stream()
-                .anyMatch(column -> changed.get(column.place()) && !column.charset().isEmpty()
-                        && table.described.relation().primaryKey().contains(column.name()));
+        return table != null
+                && changed != null
+                && table.layout.columns().stream()
+                        .anyMatch(column -> changed.get(column.place())
+                                && !column.charset().isEmpty()
+                                && table.described.relation().primaryKey().contains(column.name()));
     }
 
     Cascades cascades() {

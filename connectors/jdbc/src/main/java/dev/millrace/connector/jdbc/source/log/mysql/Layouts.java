@@ -122,7 +122,8 @@ final class Layouts {
         RowMapper<Entry> entry = (row, context) -> new Entry(
                 TableName.in(row.getString(1), row.getString(2)),
                 new DeclaredColumn(
-                        row.getString(3), row.getInt(11),
+                        row.getString(3),
+                        row.getInt(11),
                         row.getString(4),
                         row.getString(5),
                         row.getString(6),
@@ -142,7 +143,9 @@ final class Layouts {
             DeclaredColumn column = entry.column();
             digest.update(String.join(
                             "\0",
-                            column.name(), String.valueOf(column.place()), column.declaration(),
+                            column.name(),
+                            String.valueOf(column.place()),
+                            column.declaration(),
                             column.charset(),
                             column.expression(),
                             entry.traits())

@@ -241,8 +241,10 @@ public final class MySqlLog implements ChangeLog {
             closeStream();
         }
         // MariaDB's search for a GTID passes over transactions if a replayed log has brought lower numbers.
-        boolean usesPlace = position.gtids == null || (server().isMariaDb() && position.start > 0 && position.start < 1L << 32);
-        events.start(server(),
+        boolean usesPlace =
+                position.gtids == null || (server().isMariaDb() && position.start > 0 && position.start < 1L << 32);
+        events.start(
+                server(),
                 new Place(position.read.file(), usesPlace ? position.start : Place.FIRST_OFFSET),
                 usesPlace ? null : position.gtids);
         FollowedTables tables = new FollowedTables(layouts(), position);

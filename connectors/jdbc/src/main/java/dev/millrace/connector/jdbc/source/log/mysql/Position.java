@@ -57,7 +57,9 @@ final class Position {
                 read.offset(),
                 "created",
                 createdMs,
-                "start", start, "row",
+                "start",
+                start,
+                "row",
                 row,
                 "layouts",
                 layouts));

@@ -17,14 +17,15 @@ final class RowDecoder {
     private final List<TableMap.Format> formats;
     private final List<Function<Bytes, Object>> values;
     private final int[] places;
-private final int[] all;
+    private final int[] all;
     private final int[] key;
 
-    private RowDecoder(LoggedTable table, int[] places, List<TableMap.Format> formats, List<Function<Bytes, Object>> values) {
+    private RowDecoder(
+            LoggedTable table, int[] places, List<TableMap.Format> formats, List<Function<Bytes, Object>> values) {
         this.table = table;
         this.formats = formats;
         this.values = values;
- this.places = places;
+        this.places = places;
         all = IntStream.range(0, values.size()).toArray();
         key = table.relation().primaryKey().stream()
                 .mapToInt(table.relation().columnNames()::indexOf)
@@ -35,7 +36,7 @@ private final int[] all;
     static @Nullable RowDecoder of(LoggedTable table, Layouts.Layout layout, TableMap map, Values decoding) {
         List<TableMap.Format> formats = map.formats();
         int[] places = layout.columns().stream().mapToInt(DeclaredColumn::place).toArray();
- if (IntStream.of(places).anyMatch(place -> place >= formats.size())
+        if (IntStream.of(places).anyMatch(place -> place >= formats.size())
                 || !layout.names().equals(table.relation().columnNames())) {
             return null;
         }

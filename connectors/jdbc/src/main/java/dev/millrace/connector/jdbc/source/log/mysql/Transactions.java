@@ -223,7 +223,9 @@ final class Transactions {
         transaction.touched.add(map.table());
         if (transaction.xid == null) {
             if (rows.hidesCascades() && tables.cascades().parents().contains(map.table())) {
-                tables.cascades().effects(map.table(), rows.changedColumns(map.formats())).forEach(this::onCascade);
+                tables.cascades()
+                        .effects(map.table(), rows.changedColumns(map.formats()))
+                        .forEach(this::onCascade);
             }
             open = new OpenRows(map, rows);
         }

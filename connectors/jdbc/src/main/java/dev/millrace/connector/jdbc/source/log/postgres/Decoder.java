@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
-import java.util.Set;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
@@ -14,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseStatement;
 
@@ -81,13 +81,13 @@ final class Decoder {
         Map<TableName, TableVersion> described = publication.lastVersions();
         Map<Integer, PublishedTable> before = new HashMap<>(tables);
         followed.clear();
- members.clear();
+        members.clear();
         tables.clear();
         completed.clear();
         for (LoggedTable table : present) {
             long oid = publication.oid(table.name());
             followed.put((int) oid, table);
- members.put(table.name(), publication.members(table.name()));
+            members.put(table.name(), publication.members(table.name()));
             PublishedTable known = before.get((int) oid);
             PublishedTable published = known != null && known.table.rows().equals(table.rows())
                     ? known
@@ -103,9 +103,9 @@ final class Decoder {
     /** Returns null for a message without an event. */
     private @Nullable LogEvent decode(Message message, SlotStream stream) throws SQLException, InterruptedException {
         if (message instanceof Message.Remark) {
- return null;
- }
- LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
+            return null;
+        }
+        LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
         lastLayout = message instanceof Message.Layout layout ? layout : null;
         if (message instanceof Message.Begin begin) {
             xid = begin.xid();
@@ -121,9 +121,9 @@ final class Decoder {
         if (message instanceof Message.Layout layout) {
             layouts.put(layout.table(), layout);
             if (parent != null && !followed.containsKey(layout.table()) && isUnknownPartition(layout.table(), parent)) {
- owed = new LogEvent.Untold(List.of(parent.name()));
- return new LogEvent.Altered();
-}
+                owed = new LogEvent.Untold(List.of(parent.name()));
+                return new LogEvent.Altered();
+            }
             PublishedTable table = tables.get(layout.table());
             boolean fits = table != null
                     && table.columns.stream()
@@ -155,7 +155,7 @@ final class Decoder {
     @Nullable
     LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
         LogEvent event = owed;
- owed = null;
+        owed = null;
         for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
             boolean wasAhead = !ahead.isEmpty();
             Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
-import java.util.stream.Stream;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.SQLException;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The publication of a mirror, and the versions of the tables that it may have. */
 final class Publication {
@@ -77,7 +77,8 @@ final class Publication {
             String definition,
             String obstacle,
             boolean isOwn,
-            String key, String members) {}
+            String key,
+            String members) {}
 
     private final Queries sql;
     private final String name;
@@ -137,7 +138,8 @@ final class Publication {
                                     row.get(5),
                                     row.get(6),
                                     !row.get(7).isEmpty(),
-                                    row.get(8), row.get(9))));
+                                    row.get(8),
+                                    row.get(9))));
             snapshot = present;
         }
     }
