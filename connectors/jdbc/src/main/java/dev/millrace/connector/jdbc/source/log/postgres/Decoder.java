@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,7 +63,9 @@ final class Decoder {
     Decoder(Queries sql, Publication publication, long lsn, long taken) throws SQLException {
         this.sql = sql;
         this.publication = publication;
-        this.driver = sql.connection().createStatement().unwrap(BaseStatement.class);
+        this.driver = sql.connection()
+                .createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY)
+                .unwrap(BaseStatement.class);
         this.lookups = new Lookups(sql);
         this.lsn = lsn;
         this.taken = taken;

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -40,23 +41,27 @@ final class PublishedTable {
     /** The places of the key's columns. */
     final int[] key;
 
-    private final BaseStatement driver;
-    private final Field[] fields;
-    private final Field[] keyFields;
+    /** The only row of both results. They are kept, since each makes a calendar for its first time. */
+    private final List<Tuple> current = new ArrayList<>(1);
+
+    private final ResultSet rowResult;
+    private final ResultSet keyResult;
     private Message.@Nullable Layout layout;
 
     /** For each column its place in the layout, or -1. */
     private int[] places = {};
 
-    private PublishedTable(LoggedTable table, List<Column> columns, BaseStatement driver) {
+    private PublishedTable(LoggedTable table, List<Column> columns, BaseStatement driver) throws SQLException {
         this.table = table;
         this.columns = columns;
-        this.driver = driver;
+
         this.key = table.relation().primaryKey().stream()
                 .mapToInt(table.relation().columnNames()::indexOf)
                 .toArray();
-        this.fields = columns.stream().map(Column::field).toArray(Field[]::new);
-        this.keyFields = Arrays.stream(key).mapToObj(place -> fields[place]).toArray(Field[]::new);
+        Field[] fields = columns.stream().map(Column::field).toArray(Field[]::new);
+        this.rowResult = driver.createDriverResultSet(fields, current);
+        this.keyResult = driver.createDriverResultSet(
+                Arrays.stream(key).mapToObj(place -> fields[place]).toArray(Field[]::new), current);
     }
 
     /** Returns null if the table has lost a column since its description. */
@@ -123,16 +128,21 @@ final class PublishedTable {
     }
 
     Struct readRow(Message.Values row) throws SQLException {
-        return decode(table.rows(), fields, row.texts());
+        return decode(table.rows(), rowResult, row.texts());
     }
 
     Struct readKey(byte[][] texts) throws SQLException {
-        return decode(table.keys(), keyFields, texts);
+        return decode(table.keys(), keyResult, texts);
     }
 
-    private Struct decode(RowReader reader, Field[] described, byte[][] texts) throws SQLException {
-        ResultSet row = driver.createDriverResultSet(described, List.of(new Tuple(texts)));
-        row.next();
-        return reader.read(row);
+    private Struct decode(RowReader reader, ResultSet result, byte[][] texts) throws SQLException {
+        current.add(new Tuple(texts));
+        try {
+            result.first();
+            return reader.read(result);
+        } finally {
+            result.beforeFirst();
+            current.clear();
+        }
     }
 }
