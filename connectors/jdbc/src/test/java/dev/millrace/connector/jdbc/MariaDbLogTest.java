@@ -79,6 +79,15 @@ class MariaDbLogTest extends LogFixture {
     }
 
     @Test
+    void a_text_key_that_returns_after_a_cascaded_delete_waits_for_the_comparison() {
+        run();
+        source.close();
+        sql("delete from p where id = 'a'", "insert into p values ('A')", "insert into t values ('A', 2)");
+
+        assertThat(words(run())).isEqualTo("READ A=2 b=1 COMPARE_ASIDE");
+    }
+
+    @Test
     void the_child_of_a_versioned_table_is_compared() {
         sql("alter table p add system versioning");
         run();

@@ -28,7 +28,7 @@ public sealed interface LogEvent {
     /** Rows have changed in a way that the log does not tell, so these tables must be read again. */
     record Untold(List<TableName> tables) implements LogEvent {}
 
-    /** Keys have changed in a way that the log does not tell, perhaps only in their spelling. Precedes the changes with the new keys. */
+    /** Keys have gone in a way that the log does not tell, and may return in another spelling. Precedes the changes with the new keys. */
     record Respelled(List<TableName> tables) implements LogEvent {}
 
     /** The catalog may have changed, so the tables should be described again before the next event. */

@@ -153,14 +153,13 @@ final class FollowedTables {
         return true;
     }
 
-    /** Returns whether a cascade updates text in the primary key of a followed table. */
+    /** Returns whether a cascade updates or deletes text in the primary key of a followed table. */
     boolean changesTextKey(Cascades.Effect effect) {
         Followed table = tables.get(effect.table());
         BitSet changed = effect.columns();
         return table != null
-                && changed != null
                 && table.layout.columns().stream()
-                        .anyMatch(column -> changed.get(column.place())
+                        .anyMatch(column -> (changed == null || changed.get(column.place()))
                                 && !column.charset().isEmpty()
                                 && table.described.relation().primaryKey().contains(column.name()));
     }
