@@ -23,7 +23,6 @@ final class HeaderConversion {
 
     private static final int RECENT_HEADERS = 4;
 
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Text(byte[] bytes, SchemaAndValue parsed) {}
 
     private final HeaderConverter converter;

@@ -33,6 +33,9 @@ final class RunServerConfig {
     /** A sink's consumer closes only after its last fetch. Kafka's default is 500. */
     private static final int FINITE_FETCH_WAIT_MS = 100;
 
+    /** Each empty fetch costs both ends a look at all partitions. New records end the wait. */
+    private static final int ENDLESS_FETCH_WAIT_MS = 1_000;
+
     /** The run pays for both ends of each request to its own broker. */
     private static final int OWN_BROKER_BATCH_BYTES = 512 * 1024;
 
@@ -115,6 +118,7 @@ final class RunServerConfig {
             if (untilDone) {
                 settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(FINITE_FETCH_WAIT_MS));
             } else {
+                settings.put("connect.consumer.fetch.max.wait.ms", Integer.toString(ENDLESS_FETCH_WAIT_MS));
                 // A consumer's heartbeat thread wakes up that often.
                 settings.put(
                         "connect.consumer.retry.backoff.ms",

@@ -25,7 +25,7 @@ final class RunWatch {
     private static final long TICK_MS = 200;
 
     /** The same after some ticks without any change. */
-    private static final long IDLE_TICK_MS = 1_000;
+    private static final long IDLE_TICK_MS = 2_000;
 
     private static final int QUIET_TICKS = 10;
 

@@ -73,7 +73,7 @@ class RunServerConfigTest {
 
     @Test
     void shortens_fetches_in_a_run_that_ends_by_itself_whatever_the_file_says() {
-        assertThat(worker(false, true)).containsKey("consumer.fetch.max.wait.ms");
-        assertThat(worker(true, false)).doesNotContainKey("consumer.fetch.max.wait.ms");
+        assertThat(worker(false, true)).containsEntry("consumer.fetch.max.wait.ms", "100");
+        assertThat(worker(true, false)).containsEntry("consumer.fetch.max.wait.ms", "1000");
     }
 }

@@ -36,6 +36,9 @@ public final class JdbcSourceTask extends SourceTask {
     /** Workers stop and pause a task between two polls. */
     private static final long POLL_MS = 100;
 
+    /** A log that is quiet may stay so all night. */
+    private static final long QUIET_LOG_POLL_MS = 500;
+
     private static final long STOP_MS = 2_000;
 
     private final BatchQueue queue = new BatchQueue();
@@ -46,6 +49,7 @@ public final class JdbcSourceTask extends SourceTask {
     private volatile @Nullable Session session;
     private volatile Supplier<String> topics = () -> "";
     private volatile LongSupplier remainingRows = () -> -1;
+    private long emptyPolls;
 
     @Override
     public String version() {
@@ -149,7 +153,10 @@ public final class JdbcSourceTask extends SourceTask {
 
     @Override
     public @Nullable List<SourceRecord> poll() throws InterruptedException {
-        return queue.poll(status.workerIsBusy ? 1 : POLL_MS);
+        boolean isQuiet = mirror != null && emptyPolls * POLL_MS >= QUIET_LOG_POLL_MS;
+        List<SourceRecord> batch = queue.poll(status.workerIsBusy ? 1 : isQuiet ? QUIET_LOG_POLL_MS : POLL_MS);
+        emptyPolls = batch == null ? emptyPolls + 1 : 0;
+        return batch;
     }
 
     @Override
