@@ -15,6 +15,7 @@
   <packaging>pom</packaging>
 
   <modules>
+    <module>operations</module>
     <module>console</module>
     <module>process</module>
     <module>cli</module>

@@ -12,20 +12,12 @@
 
   <artifactId>millrace-console</artifactId>
   <name>Millrace :: server :: console</name>
-  <description>The web console, and the views of a cluster that it shares with the commands.</description>
+  <description>The web console: its routes and its page.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.millrace</groupId>
-      <artifactId>millrace-pipeline</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.millrace</groupId>
-      <artifactId>millrace-avro-serde</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.millrace</groupId>
-      <artifactId>millrace-rows</artifactId>
+      <artifactId>millrace-operations</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.ws.rs</groupId>
@@ -48,17 +40,6 @@
       <artifactId>uplot</artifactId>
       <version>1.6.30</version>
       <scope>runtime</scope>
-    </dependency>
-    <!-- A server loads these two as plugins. -->
-    <dependency>
-      <groupId>dev.millrace</groupId>
-      <artifactId>millrace-avro-converter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.millrace</groupId>
-      <artifactId>millrace-connector-transforms</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

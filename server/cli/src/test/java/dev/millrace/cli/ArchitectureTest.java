@@ -88,4 +88,8 @@ class ArchitectureTest {
                     "jakarta.enterprise..",
                     "org.jboss..",
                     "io.undertow..");
+
+    @ArchTest
+    static final ArchRule commands_know_no_console =
+            noClasses().should().dependOnClassesThat().resideInAPackage("dev.millrace.console..");
 }

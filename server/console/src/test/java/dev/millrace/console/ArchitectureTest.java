@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule the_areas_know_no_routes_since_the_commands_use_them_too = noClasses()
+    static final ArchRule the_areas_know_no_routes = noClasses()
             .that()
             .resideOutsideOfPackage("dev.millrace.console.api..")
             .should()

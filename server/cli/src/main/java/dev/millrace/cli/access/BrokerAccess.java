@@ -6,7 +6,7 @@ import static org.apache.kafka.clients.CommonClientConfigs.SECURITY_PROTOCOL_CON
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.millrace.cli.client;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.console.connectors.Traces;
+import dev.millrace.operations.connectors.Traces;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

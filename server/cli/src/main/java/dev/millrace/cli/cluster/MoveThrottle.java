@@ -1,6 +1,6 @@
 package dev.millrace.cli.cluster;
 
-import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.operations.cluster.ClusterClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.millrace.cli.cluster;
 
 import dev.millrace.cli.access.BrokerAccess;
-import dev.millrace.console.cluster.ClusterClient;
-import dev.millrace.console.cluster.nodes.ClusterStatus;
-import dev.millrace.console.cluster.nodes.StatusQuery;
+import dev.millrace.operations.cluster.ClusterClient;
+import dev.millrace.operations.cluster.nodes.ClusterStatus;
+import dev.millrace.operations.cluster.nodes.StatusQuery;
 import dev.millrace.server.UserError;
 import java.util.List;
 import org.apache.kafka.clients.admin.QuorumInfo;

@@ -1,7 +1,7 @@
 package dev.millrace.cli.cluster;
 
 import dev.millrace.cli.access.BrokerAccess;
-import dev.millrace.console.cluster.ClusterClient;
+import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.HashMap;

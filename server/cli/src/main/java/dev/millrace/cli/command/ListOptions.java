@@ -1,6 +1,6 @@
 package dev.millrace.cli.command;
 
-import dev.millrace.console.cluster.Orders;
+import dev.millrace.operations.cluster.Orders;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Predicate;

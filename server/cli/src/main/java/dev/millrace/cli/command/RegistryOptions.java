@@ -2,7 +2,7 @@ package dev.millrace.cli.command;
 
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.access.LoginFile;
-import dev.millrace.console.schemas.Subjects;
+import dev.millrace.operations.schemas.Subjects;
 import dev.millrace.server.config.RegistrySettings;
 import java.util.Map;
 import java.util.Optional;

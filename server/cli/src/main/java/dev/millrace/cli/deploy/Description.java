@@ -10,7 +10,7 @@ import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.JobFigures;
-import dev.millrace.console.connectors.Traces;
+import dev.millrace.operations.connectors.Traces;
 import dev.millrace.pipeline.job.StateSetting;
 import java.time.Instant;
 import java.util.ArrayList;

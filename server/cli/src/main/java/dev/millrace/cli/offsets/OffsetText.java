@@ -1,10 +1,10 @@
 package dev.millrace.cli.offsets;
 
-import static dev.millrace.console.offsets.OffsetEntry.offsetText;
-import static dev.millrace.console.offsets.OffsetEntry.partitionText;
+import static dev.millrace.operations.offsets.OffsetEntry.offsetText;
+import static dev.millrace.operations.offsets.OffsetEntry.partitionText;
 
 import dev.millrace.cli.TextTable;
-import dev.millrace.console.offsets.Positions;
+import dev.millrace.operations.offsets.Positions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.millrace.cli.survey;
 
-import dev.millrace.console.cluster.groups.GroupDetails;
-import dev.millrace.console.cluster.groups.GroupPartition;
-import dev.millrace.console.cluster.groups.GroupSummary;
-import dev.millrace.console.cluster.groups.Member;
-import dev.millrace.console.cluster.groups.OffsetMove;
+import dev.millrace.operations.cluster.groups.GroupDetails;
+import dev.millrace.operations.cluster.groups.GroupPartition;
+import dev.millrace.operations.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.groups.Member;
+import dev.millrace.operations.cluster.groups.OffsetMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

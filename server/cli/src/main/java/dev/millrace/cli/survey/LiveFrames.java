@@ -1,9 +1,9 @@
 package dev.millrace.cli.survey;
 
-import dev.millrace.console.cluster.Catalog;
-import dev.millrace.console.cluster.groups.GroupSummary;
-import dev.millrace.console.cluster.shared.SharedCluster;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.Catalog;
+import dev.millrace.operations.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

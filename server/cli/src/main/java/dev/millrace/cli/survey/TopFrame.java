@@ -2,8 +2,8 @@ package dev.millrace.cli.survey;
 
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.connect.health.Trouble;
-import dev.millrace.console.cluster.groups.GroupSummary;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import dev.millrace.server.TerminalText;
 import java.util.ArrayList;
 import java.util.Comparator;

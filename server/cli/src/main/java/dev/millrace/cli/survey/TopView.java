@@ -1,7 +1,7 @@
 package dev.millrace.cli.survey;
 
 import dev.millrace.connect.secret.KnownSecrets;
-import dev.millrace.console.cluster.Deadline;
+import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.millrace.cli.survey;
 
-import dev.millrace.console.cluster.Setting;
-import dev.millrace.console.cluster.topics.PartitionState;
-import dev.millrace.console.cluster.topics.TopicChanges;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.Setting;
+import dev.millrace.operations.cluster.topics.PartitionState;
+import dev.millrace.operations.cluster.topics.TopicChanges;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.millrace.cli.survey;
 
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.deploy.DeploymentDescription;
-import dev.millrace.console.cluster.Deadline;
+import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.server.UserError;
 import java.time.Duration;
 import java.util.List;

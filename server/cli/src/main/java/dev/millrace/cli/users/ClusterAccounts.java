@@ -2,8 +2,8 @@ package dev.millrace.cli.users;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.RoleAcls;
-import dev.millrace.console.cluster.ClusterClient;
-import dev.millrace.console.cluster.ClusterException;
+import dev.millrace.operations.cluster.ClusterClient;
+import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.server.UserError;
 import java.util.Collection;
 import java.util.HashMap;

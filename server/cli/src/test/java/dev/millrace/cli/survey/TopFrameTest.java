@@ -2,8 +2,8 @@ package dev.millrace.cli.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.console.cluster.groups.GroupSummary;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import dev.millrace.server.TerminalText;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.millrace.console.api;
 
-import dev.millrace.console.cluster.Snapshot;
-import dev.millrace.console.cluster.shared.SharedCluster;
+import dev.millrace.operations.cluster.Snapshot;
+import dev.millrace.operations.cluster.shared.SharedCluster;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

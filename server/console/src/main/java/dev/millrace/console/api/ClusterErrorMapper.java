@@ -2,7 +2,7 @@ package dev.millrace.console.api;
 
 import dev.millrace.connect.rest.ErrorMapper;
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.console.cluster.ClusterException;
+import dev.millrace.operations.cluster.ClusterException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;

@@ -1,7 +1,7 @@
 package dev.millrace.console.api;
 
-import dev.millrace.console.cluster.ClusterException;
-import dev.millrace.console.cluster.Orders;
+import dev.millrace.operations.cluster.ClusterException;
+import dev.millrace.operations.cluster.Orders;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
-import dev.millrace.console.schemas.Subjects;
+import dev.millrace.operations.schemas.Subjects;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;

@@ -1,7 +1,7 @@
 package dev.millrace.console.api;
 
-import static dev.millrace.console.offsets.OffsetEntry.offsetText;
-import static dev.millrace.console.offsets.OffsetEntry.partitionText;
+import static dev.millrace.operations.offsets.OffsetEntry.offsetText;
+import static dev.millrace.operations.offsets.OffsetEntry.partitionText;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.access.Caller;
@@ -12,16 +12,16 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
-import dev.millrace.console.cluster.Snapshot;
-import dev.millrace.console.cluster.Snapshots;
-import dev.millrace.console.cluster.shared.SharedCluster;
-import dev.millrace.console.offsets.OffsetChange;
-import dev.millrace.console.offsets.OffsetDocument;
-import dev.millrace.console.offsets.OffsetEntry;
-import dev.millrace.console.offsets.OffsetTarget;
-import dev.millrace.console.offsets.PartitionChoice;
-import dev.millrace.console.offsets.Positions;
-import dev.millrace.console.offsets.WorkerOffsets;
+import dev.millrace.operations.cluster.Snapshot;
+import dev.millrace.operations.cluster.Snapshots;
+import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.operations.offsets.OffsetChange;
+import dev.millrace.operations.offsets.OffsetDocument;
+import dev.millrace.operations.offsets.OffsetEntry;
+import dev.millrace.operations.offsets.OffsetTarget;
+import dev.millrace.operations.offsets.PartitionChoice;
+import dev.millrace.operations.offsets.Positions;
+import dev.millrace.operations.offsets.WorkerOffsets;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

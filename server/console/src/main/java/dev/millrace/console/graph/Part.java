@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.WithoutMessages;
-import dev.millrace.console.connectors.Health;
+import dev.millrace.operations.connectors.Health;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.millrace.console.graph;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.console.cluster.Sums;
-import dev.millrace.console.cluster.topics.TopicSummary;
-import dev.millrace.console.connectors.Health;
+import dev.millrace.operations.cluster.Sums;
+import dev.millrace.operations.cluster.topics.TopicSummary;
+import dev.millrace.operations.connectors.Health;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.millrace.console.graph;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.console.connectors.Health;
+import dev.millrace.operations.connectors.Health;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

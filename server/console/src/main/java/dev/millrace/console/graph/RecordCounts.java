@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicScan;
-import dev.millrace.console.cluster.Deadline;
-import dev.millrace.console.cluster.ReadableTopics;
-import dev.millrace.console.cluster.Snapshot;
-import dev.millrace.console.cluster.shared.SharedCluster;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.Deadline;
+import dev.millrace.operations.cluster.ReadableTopics;
+import dev.millrace.operations.cluster.Snapshot;
+import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.millrace.console.graph;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.WithoutMessages;
-import dev.millrace.console.connectors.Traces;
+import dev.millrace.operations.connectors.Traces;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.millrace.console.graph;
 
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.DeadLetterTopics;
 import dev.millrace.pipeline.graph.PlannedTopics;

@@ -2,8 +2,8 @@ package dev.millrace.console.jobs;
 
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.StatusDetails;
-import dev.millrace.console.cluster.groups.GroupPartition;
 import dev.millrace.console.peers.Peers;
+import dev.millrace.operations.cluster.groups.GroupPartition;
 import dev.millrace.pipeline.job.JobTask;
 import java.util.Comparator;
 import java.util.HashMap;

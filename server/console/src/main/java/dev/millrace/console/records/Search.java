@@ -1,7 +1,7 @@
 package dev.millrace.console.records;
 
-import dev.millrace.console.records.format.Format;
-import dev.millrace.console.records.read.Start;
+import dev.millrace.operations.records.format.Format;
+import dev.millrace.operations.records.read.Start;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;

@@ -1,2 +1,2 @@
-/** Owns the records of topics as people see them. The packages below it decode, read and send them. */
+/** Answers the pages' searches for records, with the rights of their users. */
 package dev.millrace.console.records;

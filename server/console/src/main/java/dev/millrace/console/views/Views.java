@@ -1,10 +1,10 @@
 package dev.millrace.console.views;
 
 import dev.millrace.console.ConsoleContext;
-import dev.millrace.console.cluster.Deadline;
-import dev.millrace.console.cluster.Snapshot;
-import dev.millrace.console.cluster.shared.SharedCluster;
 import dev.millrace.console.peers.Peers;
+import dev.millrace.operations.cluster.Deadline;
+import dev.millrace.operations.cluster.Snapshot;
+import dev.millrace.operations.cluster.shared.SharedCluster;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.time.Duration;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.millrace.console.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.console.cluster.topics.TopicSummary;
-import dev.millrace.console.connectors.Health;
-import dev.millrace.console.connectors.Health.State;
 import dev.millrace.console.graph.PipelineGraph.TopicNode;
+import dev.millrace.operations.cluster.topics.TopicSummary;
+import dev.millrace.operations.connectors.Health;
+import dev.millrace.operations.connectors.Health.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.millrace.server.history;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.answer.StatusDetails;
-import dev.millrace.console.connectors.CommittedLags;
+import dev.millrace.operations.connectors.CommittedLags;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
-import dev.millrace.console.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.groups.GroupSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Cells;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.connect.access.Right;
-import dev.millrace.console.cluster.groups.GroupSummary;
+import dev.millrace.operations.cluster.groups.GroupSummary;
 import java.util.List;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;

@@ -7,7 +7,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.GroupText;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.connect.access.Right;
-import dev.millrace.console.cluster.groups.GroupDetails;
+import dev.millrace.operations.cluster.groups.GroupDetails;
 import java.util.List;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;

@@ -8,7 +8,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.command.WaitOptions;
 import dev.millrace.cli.offsets.OffsetClient;
 import dev.millrace.cli.offsets.OffsetText;
-import dev.millrace.console.offsets.Positions;
+import dev.millrace.operations.offsets.Positions;
 import java.util.Map;
 import org.apache.commons.cli.Options;
 

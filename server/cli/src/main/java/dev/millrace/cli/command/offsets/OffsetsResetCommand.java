@@ -4,7 +4,7 @@ import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.console.offsets.OffsetTarget;
+import dev.millrace.operations.offsets.OffsetTarget;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets reset}: removes a connector's offsets. */

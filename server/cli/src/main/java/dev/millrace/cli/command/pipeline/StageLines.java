@@ -1,7 +1,7 @@
 package dev.millrace.cli.command.pipeline;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.millrace.console.connectors.Stage;
+import dev.millrace.operations.connectors.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

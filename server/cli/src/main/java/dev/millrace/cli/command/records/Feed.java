@@ -1,6 +1,6 @@
 package dev.millrace.cli.command.records;
 
-import dev.millrace.console.records.Sender;
+import dev.millrace.operations.records.Sender;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.InputStream;

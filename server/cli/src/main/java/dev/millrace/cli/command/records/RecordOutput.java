@@ -1,10 +1,10 @@
 package dev.millrace.cli.command.records;
 
-import dev.millrace.console.records.format.Format;
-import dev.millrace.console.records.format.Payload;
-import dev.millrace.console.records.format.RecordDecoder;
-import dev.millrace.console.records.format.RecordLines;
-import dev.millrace.console.records.format.ShownRecord;
+import dev.millrace.operations.records.format.Format;
+import dev.millrace.operations.records.format.Payload;
+import dev.millrace.operations.records.format.RecordDecoder;
+import dev.millrace.operations.records.format.RecordLines;
+import dev.millrace.operations.records.format.ShownRecord;
 import dev.millrace.rows.json.SchemaHeader;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package dev.millrace.cli.command.records;
 
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.console.records.read.Scan;
-import dev.millrace.console.records.read.Start;
+import dev.millrace.operations.records.read.Scan;
+import dev.millrace.operations.records.read.Start;
 import dev.millrace.server.UserError;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.progress.ProgressBar;
-import dev.millrace.console.records.read.Scan;
-import dev.millrace.console.records.read.Tally;
+import dev.millrace.operations.records.read.Scan;
+import dev.millrace.operations.records.read.Tally;
 import java.util.Locale;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
-import dev.millrace.console.schemas.Subjects;
+import dev.millrace.operations.schemas.Subjects;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.OptionGroup;

@@ -14,7 +14,7 @@ import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopFrame;
 import dev.millrace.cli.survey.TopView;
 import dev.millrace.cli.survey.WorkerWatch;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.logging.Logs;
 import java.time.Duration;

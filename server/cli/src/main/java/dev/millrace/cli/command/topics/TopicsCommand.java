@@ -8,7 +8,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
-import dev.millrace.console.cluster.topics.TopicSummary;
+import dev.millrace.operations.cluster.topics.TopicSummary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;

@@ -7,7 +7,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.connect.access.Right;
-import dev.millrace.console.cluster.topics.TopicChanges;
+import dev.millrace.operations.cluster.topics.TopicChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -8,7 +8,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.survey.Survey;
 import dev.millrace.cli.survey.TopicText;
 import dev.millrace.connect.access.Right;
-import dev.millrace.console.cluster.topics.TopicChanges;
+import dev.millrace.operations.cluster.topics.TopicChanges;
 import java.util.List;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;

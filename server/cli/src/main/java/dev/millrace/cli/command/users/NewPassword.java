@@ -12,7 +12,7 @@ import dev.millrace.cli.secure.ClientFile;
 import dev.millrace.cli.secure.Passwords;
 import dev.millrace.cli.secure.PrivateFiles;
 import dev.millrace.cli.users.ClusterAccounts;
-import dev.millrace.console.cluster.ClusterException;
+import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.server.UserError;
 import java.io.Console;
 import java.io.IOException;

@@ -1,2 +1,0 @@
-/** Groups of all protocols: their members, offsets and lag, and the changes to them. */
-package dev.millrace.console.cluster.groups;

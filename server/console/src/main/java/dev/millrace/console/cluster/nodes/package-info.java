@@ -1,2 +1,0 @@
-/** The nodes of a cluster: their roles, their replicas and the quorum. */
-package dev.millrace.console.cluster.nodes;

@@ -1,2 +1,0 @@
-/** Requests to a cluster through Kafka's Admin client, and the snapshots of their answers that pages share. */
-package dev.millrace.console.cluster;

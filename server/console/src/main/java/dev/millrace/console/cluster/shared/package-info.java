@@ -1,2 +1,0 @@
-/** The snapshots of a cluster that all pages of a console share. */
-package dev.millrace.console.cluster.shared;

@@ -1,6 +1,0 @@
-package dev.millrace.console.cluster.topics;
-
-import java.util.List;
-
-/** A topic with its partitions. */
-public record TopicDetails(TopicSummary topic, List<PartitionState> partitions) {}

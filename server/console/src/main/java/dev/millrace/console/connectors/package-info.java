@@ -1,2 +1,0 @@
-/** Summarizes the connectors of a worker, and previews their records. */
-package dev.millrace.console.connectors;

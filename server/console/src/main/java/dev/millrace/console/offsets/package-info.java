@@ -1,2 +1,0 @@
-/** Plans and makes changes of a connector's offsets, for {@code millrace offsets} and the console. */
-package dev.millrace.console.offsets;

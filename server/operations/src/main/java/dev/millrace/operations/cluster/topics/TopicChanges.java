@@ -1,0 +1,250 @@
+package dev.millrace.operations.cluster.topics;
+
+import dev.millrace.operations.cluster.ClusterClient;
+import dev.millrace.operations.cluster.ClusterException;
+import dev.millrace.operations.cluster.Deadline;
+import dev.millrace.operations.cluster.LogSizes;
+import dev.millrace.operations.cluster.Ranges;
+import dev.millrace.operations.cluster.Setting;
+import dev.millrace.operations.cluster.Sums;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, changes and deletes topics. A dry run makes the same checks, and changes nothing. Any thread. */
+public record TopicChanges(ClusterClient client, boolean dryRun) {
+    /** A new topic, with the broker's defaults filled in. */
+    public record Created(String name, int partitions, int replicationFactor) {}
+
+    /**
+     * The change of a setting.
+     *
+     * @param to null for the inherited value
+     */
+    public record SettingChange(
+            String name, @Nullable String from, @Nullable String to) {}
+
+    /** The numbers of partitions before and after a change. */
+    public record Grown(String name, int from, int to) {}
+
+    /**
+     * A topic whose records are deleted.
+     *
+     * @param records null if a partition does not answer
+     */
+    public record Removed(
+            String name, int partitions, @Nullable Long records) {}
+
+    /** Creates a topic. Null stands for the broker's default. */
+    public Created create(
+            String name,
+            @Nullable Integer partitions,
+            @Nullable Integer replicationFactor,
+            Map<String, String> settings) {
+        if (partitions != null && partitions < 1) {
+            throw ClusterException.refused("the number of partitions is " + partitions + ": set it to 1 or more");
+        }
+        if (replicationFactor != null && (replicationFactor < 1 || replicationFactor > Short.MAX_VALUE)) {
+            throw ClusterException.refused(
+                    "the replication factor is " + replicationFactor + ": set it from 1 to the number of brokers");
+        }
+        var topic = new NewTopic(
+                        name,
+                        Optional.ofNullable(partitions),
+                        Optional.ofNullable(replicationFactor).map(Integer::shortValue))
+                .configs(settings);
+        CreateTopicsResult result =
+                client.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(dryRun));
+        try {
+            client.get("create topic " + name, result.all());
+        } catch (ClusterException e) {
+            if (e.getCause() instanceof InvalidConfigurationException) {
+                refuseMisspelt(settings.keySet());
+            }
+            throw e;
+        }
+        // The broker tells its defaults only to a user who may read the topic's settings.
+        Deadline deadline = client.deadline();
+        return new Created(
+                name,
+                deadline.await(result.numPartitions(name)).orElse(topic.numPartitions()),
+                deadline.await(result.replicationFactor(name)).orElse((int) topic.replicationFactor()));
+    }
+
+    /** Sets some settings and returns others to their inherited values, all or none. Returns those that differ. */
+    public List<SettingChange> configure(String name, Map<String, String> set, Collection<String> unset) {
+        Map<String, Setting> present =
+                settings(name).stream().collect(Collectors.toMap(Setting::name, setting -> setting));
+        List<AlterConfigOp> operations = new ArrayList<>();
+        List<SettingChange> changes = new ArrayList<>();
+        set.forEach((key, value) -> {
+            Setting setting = known(present, key);
+            if (unset.contains(key)) {
+                throw ClusterException.refused(key + " is both set and unset: choose one");
+            }
+            if (!setting.changed() || !value.equals(setting.value())) {
+                operations.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET));
+                changes.add(new SettingChange(key, setting.value(), Setting.hide(key, value)));
+            }
+        });
+        for (String key : new LinkedHashSet<>(unset)) {
+            Setting setting = known(present, key);
+            if (setting.changed()) {
+                operations.add(new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE));
+                changes.add(new SettingChange(key, setting.value(), null));
+            }
+        }
+        if (!operations.isEmpty()) {
+            client.get(
+                    "change the settings of topic " + name,
+                    client.admin()
+                            .incrementalAlterConfigs(
+                                    Map.of(resource(name), operations), new AlterConfigsOptions().validateOnly(dryRun))
+                            .all());
+        }
+        return changes;
+    }
+
+    /** Returns the settings of a topic, the changed ones first. */
+    public List<Setting> settings(String name) {
+        client.describe(name);
+        return Setting.read(client, resource(name));
+    }
+
+    /** Adds partitions until the topic has this many. */
+    public Grown grow(String name, int partitions) {
+        int present = changeable(name).partitions().size();
+        if (partitions < present) {
+            throw ClusterException.refused("topic " + name + " has " + present
+                    + " partitions, and none can be removed: choose a higher number, or copy it to a new topic");
+        }
+        if (partitions > present) {
+            client.get(
+                    "add partitions to topic " + name,
+                    client.admin()
+                            .createPartitions(
+                                    Map.of(name, NewPartitions.increaseTo(partitions)),
+                                    new CreatePartitionsOptions().validateOnly(dryRun))
+                            .all());
+        }
+        return new Grown(name, present, partitions);
+    }
+
+    /** Deletes the present records of a topic. Its offsets continue. */
+    public Removed empty(String name) {
+        TopicDescription topic = changeable(name);
+        for (Setting setting : Setting.read(client, resource(name))) {
+            if (setting.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG)
+                    && TopicConfig.CLEANUP_POLICY_COMPACT.equals(setting.value())) {
+                throw ClusterException.refused(
+                        "topic " + name
+                                + " is compacted, so brokers don't empty it: set cleanup.policy=compact,delete first, or delete the topic");
+            }
+        }
+        Ranges ranges = Ranges.read(client, List.of(topic));
+        Map<TopicPartition, RecordsToDelete> ends = new HashMap<>();
+        for (TopicPartitionInfo info : topic.partitions()) {
+            var partition = new TopicPartition(name, info.partition());
+            ends.put(
+                    partition,
+                    RecordsToDelete.beforeOffset(ranges.require(partition).end()));
+        }
+        if (!dryRun) {
+            client.get(
+                    "empty all partitions of topic " + name,
+                    client.admin().deleteRecords(ends).all());
+        }
+        return removed(topic, ranges);
+    }
+
+    /** Deletes topics, after checking all of them. */
+    public List<Removed> delete(Collection<String> names) {
+        List<TopicDescription> topics =
+                names.stream().distinct().map(this::changeable).toList();
+        Ranges ranges = Ranges.read(client, topics);
+        for (TopicDescription topic : dryRun ? List.<TopicDescription>of() : topics) {
+            client.get(
+                    "delete topic " + topic.name(),
+                    client.admin().deleteTopics(List.of(topic.name())).all());
+        }
+        return topics.stream().map(topic -> removed(topic, ranges)).toList();
+    }
+
+    /** Refuses an unknown setting with the nearest known one. Brokers list the settings only of an existing topic. */
+    private void refuseMisspelt(Set<String> keys) {
+        for (String other : client.topicNames().stream().limit(1).toList()) {
+            List<String> known;
+            try {
+                known = Setting.read(client, resource(other)).stream()
+                        .map(Setting::name)
+                        .toList();
+            } catch (ClusterException e) {
+                if (e.getCause() instanceof AuthorizationException) {
+                    return; // The broker's own refusal names the setting.
+                }
+                throw e;
+            }
+            for (String key : keys) {
+                if (!known.contains(key)) {
+                    throw unknown(key, known);
+                }
+            }
+        }
+    }
+
+    private TopicDescription changeable(String name) {
+        TopicDescription topic = client.describe(name);
+        if (topic.isInternal()) {
+            throw ClusterException.refused(
+                    "topic " + name + " holds the brokers' own state: only its settings can be changed");
+        }
+        return topic;
+    }
+
+    private static Removed removed(TopicDescription topic, Ranges ranges) {
+        return new Removed(
+                topic.name(), topic.partitions().size(), Sums.of(topic.partitions(), partition -> PartitionState.of(
+                                topic.name(), partition, ranges, LogSizes.UNKNOWN)
+                        .records()));
+    }
+
+    private static Setting known(Map<String, Setting> settings, String key) {
+        Setting setting = settings.get(key);
+        if (setting == null) {
+            throw unknown(key, settings.keySet());
+        }
+        return setting;
+    }
+
+    private static ClusterException unknown(String setting, Collection<String> known) {
+        return ClusterException.refused(
+                ClusterException.unknown("setting", setting, known, "millrace topics describe NAME --all lists them"));
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+}

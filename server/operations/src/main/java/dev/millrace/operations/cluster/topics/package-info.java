@@ -1,0 +1,2 @@
+/** Topics: their partitions, sizes and rates, and the changes to them. */
+package dev.millrace.operations.cluster.topics;

@@ -1,0 +1,85 @@
+package dev.millrace.operations.connectors;
+
+import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.task.RecordPosition;
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.EachConnector;
+import dev.millrace.connect.worker.answer.Messages;
+import dev.millrace.connect.worker.deployment.Annotations;
+import dev.millrace.connect.worker.preview.RefusedRows;
+import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.pipeline.graph.ShortFormWords;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the deployments of a worker's group with their connectors. A call may wait for the brokers. Any thread. */
+public final class Owners {
+
+    /** Reading the owners costs a consumer and the whole history. They rarely change without a config. */
+    private static final long OWNERS_AGE_MS_MAX = 10_000;
+
+    /** A rollout stores its annotations after its configs. */
+    private static final long SETTLING_MS = 3_000;
+
+    private final ConnectWorker worker;
+
+    /** The names of refused rows, by their sink and positions. They age with the deployments. */
+    private final Map<Map.Entry<String, List<RecordPosition>>, Map<String, String>> rows = new ConcurrentHashMap<>();
+
+    private List<Deployment> deployments = List.of();
+    private long planVersion = -1;
+    private long changedMs;
+    private long readMs;
+
+    public Owners(ConnectWorker worker) {
+        this.worker = worker;
+    }
+
+    public synchronized List<Deployment> deployments() {
+        long version = worker.worker().storage().plan().image().version();
+        long nowMs = SharedCluster.nowMs();
+        if (version != planVersion) {
+            changedMs = nowMs;
+        }
+        if (readMs - changedMs < SETTLING_MS || version != planVersion || nowMs - readMs >= OWNERS_AGE_MS_MAX) {
+            deployments = new Annotations(worker).deployments();
+            rows.clear();
+            planVersion = version;
+            readMs = nowMs;
+        }
+        return deployments;
+    }
+
+    /** Returns the wording of each connector's messages. It adds values of rows, so apply it before messages are hidden. */
+    public Map<String, Messages> wordings() {
+        Map<String, String> origins = Deployment.origins(deployments());
+        return EachConnector.read(worker, name -> Map.entry(name, wording(name, origins.get(name)))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private Messages wording(String connector, @Nullable String origin) {
+        if (origin == null) {
+            return Messages.UNCHANGED;
+        }
+        var refused = new RefusedRows(worker, connector);
+        Map<String, String> names =
+                rows.computeIfAbsent(Map.entry(connector, refused.positions()), key -> refused.names(key.getValue()));
+        return new Messages(new ShortFormWords(connector, origin, names)::apply);
+    }
+
+    /** Returns the name of the deployment of each connector that has one. */
+    Map<String, String> byConnector() {
+        Map<String, String> names = new HashMap<>();
+        for (Deployment deployment : deployments()) {
+            String name = deployment.name();
+            if (name != null) {
+                deployment.claims().keySet().forEach(connector -> names.put(connector, name));
+            }
+        }
+        return names;
+    }
+}

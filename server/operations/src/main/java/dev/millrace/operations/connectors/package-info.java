@@ -1,0 +1,2 @@
+/** Summarizes the connectors of a worker, and previews their records. */
+package dev.millrace.operations.connectors;
