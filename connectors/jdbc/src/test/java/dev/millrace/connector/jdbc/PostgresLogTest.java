@@ -240,6 +240,25 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void a_mirrored_table_that_was_a_partition_meanwhile_leaves_its_parent() {
+        sql(
+                "drop table t",
+                "create table t (id int primary key, v text) partition by range (id)",
+                "create table guest (id int primary key, v text)");
+
+        List<SourceRecord> records = after(
+                "alter table t attach partition guest default",
+                "insert into t values (2, 'c')",
+                "alter table t detach partition guest");
+
+        assertThat(records)
+                .filteredOn(record -> word(record).equals("COMPARE_ASIDE"))
+                .flatMap(MirrorSignal::topics)
+                .hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void a_partition_that_goes_right_after_its_row_has_arrived_is_noticed() {
         sql("drop table t", "create table t (id int primary key, v text) partition by range (id)");
         run();

@@ -123,7 +123,7 @@ final class Decoder {
         }
         if (message instanceof Message.Layout layout) {
             layouts.put(layout.table(), layout);
-            if (parent != null && !followed.containsKey(layout.table()) && isUnknownPartition(layout.table(), parent)) {
+            if (parent != null && isUnknownPartition(layout.table(), parent)) {
                 owed = new LogEvent.Untold(List.of(parent.name()));
                 return new LogEvent.Altered();
             }
@@ -173,7 +173,8 @@ final class Decoder {
 
     /** A partition's layout follows that of its table. One that comes and goes between two looks leaves the table's version as it was. */
     private boolean isUnknownPartition(int partition, LoggedTable parent) {
-        return !members.getOrDefault(parent.name(), Set.of()).contains(partition);
+        Set<Integer> known = members.getOrDefault(parent.name(), Set.of());
+        return !known.isEmpty() && !known.contains(partition);
     }
 
     private LogEvent moveTo(long end, long timeMs) {

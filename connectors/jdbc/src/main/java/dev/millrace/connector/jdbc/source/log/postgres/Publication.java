@@ -61,7 +61,7 @@ final class Publication {
                     WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
-                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, members
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
@@ -149,10 +149,11 @@ final class Publication {
         return tables.containsKey(table) ? Long.parseLong(tables.get(table).oid()) : 0;
     }
 
-    /** Returns the numbers of a table and of its partitions in the last {@link #versions}. */
+    /** Returns the numbers of a partitioned table and of its partitions in the last {@link #versions}; none for a plain table. */
     Set<Integer> members(TableName table) {
         return Stream.ofNullable(tables.get(table))
                 .flatMap(found -> Stream.of(found.members().split(" ")))
+                .filter(number -> !number.isEmpty())
                 .map(Integer::parseUnsignedInt)
                 .collect(Collectors.toSet());
     }
