@@ -303,13 +303,14 @@ public final class Clients {
         return settings;
     }
 
-    Consumer<byte[], byte[]> sinkConsumer(Owner owner) {
+    /** @param replacesMember whether the group may still have the task's dead consumer */
+    Consumer<byte[], byte[]> sinkConsumer(Owner owner, boolean replacesMember) {
         Map<String, Object> settings = sinkConsumerSettings(owner);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // The task applies the policy.
         String instance = instanceId(owner.task());
         if (instance.equals(settings.get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG))) {
             if (instances.add(instance)) {
-                return ClientFactory.staticConsumer(settings, () -> instances.remove(instance));
+                return ClientFactory.staticConsumer(settings, replacesMember, () -> instances.remove(instance));
             }
             // An abandoned task may still write. It keeps its partitions while it is a member.
             settings.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);

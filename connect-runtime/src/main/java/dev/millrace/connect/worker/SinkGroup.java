@@ -29,6 +29,7 @@ final class SinkGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SinkGroup.class);
 
     private static final Duration LAG_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(3);
 
     private final Clients clients;
     private final Map<String, String> config;
@@ -97,19 +98,33 @@ final class SinkGroup implements AutoCloseable {
      * Never fails: they also leave when their sessions end.
      */
     CompletableFuture<?> removeTasksFrom(int task) {
-        return admin.describeConsumerGroups(Set.of(id))
-                .all()
-                .toCompletionStage()
-                .thenCompose(groups -> remove(clients.instancesFrom(
-                        new TaskId(connector, task),
-                        groups.values().stream()
-                                .flatMap(group -> group.members().stream())
-                                .flatMap(member -> member.groupInstanceId().stream())
-                                .collect(Collectors.toSet()))))
+        return instances()
+                .thenCompose(members -> remove(clients.instancesFrom(new TaskId(connector, task), members)))
                 .exceptionally(error -> {
                     LOG.debug("Former tasks stay in their group: group={} error={}", id, error.toString());
                     return null;
-                })
+                });
+    }
+
+    /** Returns whether a static member is in the group; true if that is not known soon. */
+    boolean mayHave(String instance) {
+        try {
+            return Clients.readsElsewhere(config)
+                    || Futures.get(instances(), "look up group " + id, MEMBERS_TIMEOUT)
+                            .contains(instance);
+        } catch (ConnectException e) {
+            return !(e.getCause() instanceof GroupIdNotFoundException);
+        }
+    }
+
+    private CompletableFuture<Set<String>> instances() {
+        return admin.describeConsumerGroups(Set.of(id))
+                .all()
+                .toCompletionStage()
+                .thenApply(groups -> groups.values().stream()
+                        .flatMap(group -> group.members().stream())
+                        .flatMap(member -> member.groupInstanceId().stream())
+                        .collect(Collectors.toSet()))
                 .toCompletableFuture();
     }
 

@@ -70,6 +70,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.Metric;
@@ -358,6 +359,12 @@ final class TaskFactory implements TaskThread.Parts {
         return settings;
     }
 
+    private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner) {
+        try (var group = new SinkGroup(clients, admin, owner)) {
+            return clients.sinkConsumer(owner, group.mayHave(clients.instanceId(owner.task())));
+        }
+    }
+
     private Admin adminFor(Clients.Owner owner, List<AutoCloseable> held) {
         return Clients.overridesAdmin(owner.config()) ? held(held, clients.admin(owner)) : admin;
     }
@@ -401,7 +408,7 @@ final class TaskFactory implements TaskThread.Parts {
                 clients.sinkOffsetReset(owner));
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
-                held(held, clients.sinkConsumer(owner)),
+                held(held, sinkConsumer(owner)),
                 new SinkPorts(
                         () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
                         new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner)))),

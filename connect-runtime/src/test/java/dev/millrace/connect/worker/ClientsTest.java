@@ -220,13 +220,13 @@ class ClientsTest {
         @Test
         void do_not_take_the_place_of_an_abandoned_task_that_may_still_write() {
             Clients clients = clients();
-            Consumer<byte[], byte[]> abandoned = clients.sinkConsumer(sink("a name: with blanks", 0));
-            try (Consumer<byte[], byte[]> successor = clients.sinkConsumer(sink("a name: with blanks", 0))) {
+            Consumer<byte[], byte[]> abandoned = clients.sinkConsumer(sink("a name: with blanks", 0), false);
+            try (Consumer<byte[], byte[]> successor = clients.sinkConsumer(sink("a name: with blanks", 0), false)) {
                 assertThat(abandoned.groupMetadata().groupInstanceId()).isPresent();
                 assertThat(successor.groupMetadata().groupInstanceId()).isEmpty();
             }
             abandoned.close();
-            try (Consumer<byte[], byte[]> next = clients.sinkConsumer(sink("a name: with blanks", 0))) {
+            try (Consumer<byte[], byte[]> next = clients.sinkConsumer(sink("a name: with blanks", 0), false)) {
                 assertThat(next.groupMetadata().groupInstanceId()).isPresent();
             }
         }

@@ -27,8 +27,9 @@ public final class ClientFactory {
     }
 
     /** See {@link StaticConsumer#open}. */
-    public static Consumer<byte[], byte[]> staticConsumer(Map<String, Object> settings, Runnable closed) {
-        return create(() -> StaticConsumer.open(settings, closed));
+    public static Consumer<byte[], byte[]> staticConsumer(
+            Map<String, Object> settings, boolean replacesMember, Runnable closed) {
+        return create(() -> StaticConsumer.open(settings, replacesMember, closed));
     }
 
     public static Admin admin(Map<String, Object> settings) {

@@ -1,8 +1,10 @@
 package dev.millrace.connect.worker.client;
 
+import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -14,10 +16,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class StaticConsumer extends KafkaConsumer<byte[], byte[]> {
 
     private final Runnable closed;
+    private boolean owesRebalance;
 
-    private StaticConsumer(Map<String, Object> settings, Runnable closed) {
+    private StaticConsumer(Map<String, Object> settings, boolean replacesMember, Runnable closed) {
         super(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         this.closed = closed;
+        this.owesRebalance = replacesMember;
     }
 
     /**
@@ -25,13 +29,23 @@ final class StaticConsumer extends KafkaConsumer<byte[], byte[]> {
      *
      * @param closed runs when the consumer is closed or can't be opened
      */
-    static StaticConsumer open(Map<String, Object> settings, Runnable closed) {
+    static StaticConsumer open(Map<String, Object> settings, boolean replacesMember, Runnable closed) {
         try {
-            return new StaticConsumer(settings, closed);
+            return new StaticConsumer(settings, replacesMember, closed);
         } catch (RuntimeException e) {
             closed.run();
             throw e;
         }
+    }
+
+    /** A member gets the partitions of the one that it replaces, without a rebalance. Those that were created since would never be read. */
+    @Override
+    public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
+        if (owesRebalance && groupMetadata().generationId() > 0) {
+            owesRebalance = false;
+            enforceRebalance("restarted with the previous assignment");
+        }
+        return super.poll(timeout);
     }
 
     @Override
