@@ -1,111 +1,39 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.health.HealthMetrics;
+import static dev.millrace.connect.worker.TaskServices.held;
+
 import dev.millrace.connect.job.AbstractJobTask;
-import dev.millrace.connect.mirror.LogRelay;
-import dev.millrace.connect.mirror.MirrorOffsets;
-import dev.millrace.connect.mirror.MirrorSettings;
-import dev.millrace.connect.mirror.Round;
 import dev.millrace.connect.plan.Desired;
-import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.task.AtLeastOnceDelivery;
-import dev.millrace.connect.task.Converters;
-import dev.millrace.connect.task.ErrorHandler;
-import dev.millrace.connect.task.ErrorLog;
-import dev.millrace.connect.task.ErrorPolicy;
-import dev.millrace.connect.task.ErrorReporter;
-import dev.millrace.connect.task.ExactlyOnceDelivery;
-import dev.millrace.connect.task.GroupedPolls;
-import dev.millrace.connect.task.MirrorConversion;
-import dev.millrace.connect.task.MirrorOutbox;
-import dev.millrace.connect.task.MirrorSource;
-import dev.millrace.connect.task.SinkPorts;
-import dev.millrace.connect.task.SinkRecovery;
-import dev.millrace.connect.task.SinkTaskSettings;
-import dev.millrace.connect.task.SourceDelivery;
-import dev.millrace.connect.task.SourceTaskSettings;
-import dev.millrace.connect.task.TopicCreationRules;
-import dev.millrace.connect.task.TopicEnsurer;
-import dev.millrace.connect.task.TopicIdLookup;
-import dev.millrace.connect.task.TopicsInUse;
-import dev.millrace.connect.task.TransactionBoundary;
-import dev.millrace.connect.task.TransactionRequests;
-import dev.millrace.connect.task.Transformations;
-import dev.millrace.connect.task.WorkerMirrorTask;
-import dev.millrace.connect.task.WorkerSinkTask;
-import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
-import dev.millrace.connect.worker.client.AdminTopicIds;
-import dev.millrace.connect.worker.client.ClientFactory;
-import dev.millrace.connect.worker.client.MirrorTopics;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.SideReader;
-import dev.millrace.connect.worker.client.TopicCreator;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import dev.millrace.connect.worker.storage.StatusStore;
-import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
-import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSchedule;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.Metric;
-import org.apache.kafka.common.MetricName;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkTask;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
- * Builds tasks from their configs: plugins, clients, error policy, delivery. Runs on the task's own thread, with the class
+ * Finds a task's plugin and config, and has the task built. Runs on the task's own thread, with the class
  * loader of the connector's plugin.
  */
 final class TaskFactory implements TaskThread.Parts {
 
-    private static final int TRANSACTION_TIMEOUT_MS_MIN = 60_000;
-
-    private final WorkerConfig config;
     private final ConfiguredPlugins plugins;
     private final ConfigLeases leases;
     private final Clients clients;
     private final Admin admin;
-    private final StorageLog log;
-    private final WorkerStorage storage;
-    private final StatusStore statuses;
-    private final OffsetCommitter committer;
-    private final Metrics metrics;
+    private final SourceFactory sources;
+    private final SinkFactory sinks;
     private final JobFactory jobs;
-    private final InstantSource clock;
 
     TaskFactory(
             WorkerConfig config,
@@ -118,18 +46,14 @@ final class TaskFactory implements TaskThread.Parts {
             Metrics metrics,
             JobFactory jobs,
             InstantSource clock) {
-        this.config = config;
         this.plugins = plugins;
         this.leases = leases;
         this.clients = clients;
         this.admin = admin;
-        this.log = storage.log();
-        this.storage = storage;
-        this.statuses = storage.statuses();
-        this.committer = committer;
-        this.metrics = metrics;
+        var services = new TaskServices(config, clients, admin, storage, metrics, clock);
+        this.sources = new SourceFactory(config, plugins, clients, admin, storage, committer, metrics, clock, services);
+        this.sinks = new SinkFactory(config, plugins, clients, admin, services);
         this.jobs = jobs;
-        this.clock = clock;
     }
 
     @Override
@@ -155,367 +79,18 @@ final class TaskFactory implements TaskThread.Parts {
         Task instance = plugins.newTask(taskConfig, plugin);
         Clients.Owner owner = plugins.owner(task.id(), connectorConfig);
         if (instance instanceof SourceTask source) {
-            return source(source, taskConfig, owner, thread, held);
+            return sources.start(source, taskConfig, owner, thread, held);
         }
         if (instance instanceof SinkTask sink) {
             if (task.id().task() == 0) {
                 var unused = held(held, new SinkGroup(clients, admin, owner))
                         .removeTasksFrom(task.plan().taskConfigs().size());
             }
-            return sink(sink, taskConfig, owner, thread, held);
+            return sinks.start(sink, taskConfig, owner, thread, held);
         }
         if (instance instanceof AbstractJobTask job) {
             return jobs.start(job, taskConfig, owner, thread, held);
         }
         throw new ConnectException(instance.getClass().getName() + " is neither a source nor a sink task");
-    }
-
-    private static <T extends AutoCloseable> T held(List<AutoCloseable> held, T resource) {
-        held.add(resource);
-        return resource;
-    }
-
-    private WorkerTask source(
-            SourceTask task,
-            Map<String, String> taskConfig,
-            Clients.Owner owner,
-            TaskThread thread,
-            List<AutoCloseable> held) {
-        Map<String, String> connectorConfig = owner.config();
-        ErrorPolicy policy = ErrorPolicy.of(connectorConfig);
-        List<ErrorReporter> reporters = new ArrayList<>();
-        if (policy.logErrors()) {
-            reporters.add(new ErrorLog(policy.logMessages()));
-        }
-        ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
-        SourceTaskSettings settings = SourceTaskSettings.of(owner.task(), task, errors, policy, thread.counters());
-        Transformations<SourceRecord> transformations = plugins.transformations(connectorConfig);
-        Converters converters = plugins.converters(forConverters(connectorConfig));
-        boolean exactlyOnce = config.exactlyOnceSource() == WorkerConfig.ExactlyOnceSource.ENABLED;
-        TransactionRequests requests = new TransactionRequests();
-        SourceOffsets offsets = held(held, new SourceOffsets(config, storage, clients, owner));
-        Map<String, Object> producerSettings = exactlyOnce
-                ? clients.transactionalProducerSettings(owner, transactionTimeoutMs(connectorConfig))
-                : clients.sourceProducerSettings(owner);
-        boolean queued = policy.tolerateAll() && DeadLetterParts.areWanted(connectorConfig);
-        Producer<byte[], byte[]> producer = held(
-                held, queued ? RecordClients.producer(producerSettings) : ClientFactory.producer(producerSettings));
-        PluginMetrics ofTask = pluginMetrics(thread, held);
-        TopicEnsurer topics =
-                refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
-        if (queued) {
-            settings = settings.with(
-                    new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)
-                            .sourceQueue(producer, producerSettings, topics));
-        }
-        Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
-        thread.counters().declareRemaining(remaining(ofTask));
-        if (Mirror.isEnabled(connectorConfig)) {
-            MirrorSettings.requireFitting(
-                    connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
-            var delivery = new ExactlyOnceDelivery(
-                    settings, producer, offsets, boundary(connectorConfig), requests, closeTimeout);
-            thread.onAbandon(delivery::abandon);
-            new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
-            var stored = new MirrorOffsets(offsets.all());
-            return new WorkerMirrorTask(
-                    settings,
-                    MirrorSchedule.of(connectorConfig),
-                    new MirrorConversion(settings, transformations, converters, requestBytesMax(producerSettings)),
-                    new WorkerMirrorTask.Ports(
-                            mirrorSource(taskConfig, owner, stored, ofTask),
-                            new MirrorOutbox(delivery, topics, topicsInUse(owner.task()), thread.counters(), stored),
-                            mirrorWork(owner, held),
-                            Long.toHexString(clock.millis())));
-        }
-        SourceDelivery delivery;
-        OffsetStorageReader reader = offsets;
-        if (exactlyOnce) {
-            TransactionBoundary boundary = boundary(connectorConfig);
-            var transactions = new ExactlyOnceDelivery(settings, producer, offsets, boundary, requests, closeTimeout);
-            delivery = transactions;
-            if (boundary instanceof TransactionBoundary.Poll
-                    && !settings.hooks().areUsed()) {
-                var grouped = new GroupedPolls(transactions, thread, new TaskAlarm(owner.task()));
-                delivery = grouped;
-                reader = grouped.committingBefore(offsets);
-            }
-        } else {
-            delivery = new AtLeastOnceDelivery(settings, producer, offsets, committer, closeTimeout);
-        }
-        thread.onAbandon(delivery::abandon);
-
-        boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
-        SourceContext context = new SourceContext(taskConfig, reader, asked ? requests : null, ofTask);
-        thread.counters().idleOnlyWhen(caughtUp(ofTask));
-        thread.counters().declareTopics(topicList(ofTask, "topics"));
-        WorkerSourceTask workerTask = new WorkerSourceTask(
-                settings,
-                transformations,
-                converters,
-                delivery,
-                topics,
-                topicsInUse(owner.task()),
-                topicCheck(owner, thread));
-        try {
-            if (exactlyOnce) {
-                new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
-            } else {
-                delivery.prepare();
-            }
-            task.initialize(context);
-            task.start(taskConfig);
-        } catch (RuntimeException e) {
-            closeAfter(workerTask, e);
-            throw e;
-        }
-        return workerTask;
-    }
-
-    private static int requestBytesMax(Map<String, Object> producerSettings) {
-        String name = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
-        return Integer.parseInt(String.valueOf(producerSettings.getOrDefault(
-                        name, ProducerConfig.configDef().defaultValues().get(name)))
-                .strip());
-    }
-
-    private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {
-        Admin ofTopics =
-                clients.writesElsewhere(owner) ? held(held, clients.targetAdmin(owner)) : adminFor(owner, held);
-        Path folder = config.jobs().stateDir();
-        Supplier<Round.Workspace> workspaces = () -> new Round.Workspace(
-                held(held, new MirrorTopics(ofTopics, () -> clients.mirrorConsumer(owner))), new ScratchFile(folder));
-        return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder));
-    }
-
-    private MirrorSource mirrorSource(
-            Map<String, String> taskConfig, Clients.Owner owner, MirrorOffsets offsets, PluginMetrics ofTask) {
-        Map<String, String> comparing = new HashMap<>(taskConfig);
-        comparing.put(Mirror.COMPARISON, "true");
-        return new MirrorSource(
-                () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(owner.config())),
-                own -> new SourceContext(comparing, offsets, null, own),
-                ofTask,
-                caughtUp(ofTask),
-                topicList(ofTask, "topics"));
-    }
-
-    private static void closeAfter(WorkerTask workerTask, RuntimeException failure) {
-        try {
-            workerTask.close(true);
-        } catch (RuntimeException e) {
-            failure.addSuppressed(e);
-        }
-    }
-
-    private int transactionTimeoutMs(Map<String, String> connectorConfig) {
-        long longestMs =
-                boundary(connectorConfig) instanceof TransactionBoundary.Interval interval ? interval.intervalMs() : 0;
-        return (int) Math.min(Integer.MAX_VALUE, TRANSACTION_TIMEOUT_MS_MIN + longestMs);
-    }
-
-    private TransactionBoundary boundary(Map<String, String> connectorConfig) {
-        String boundary = connectorConfig.getOrDefault(ConnectorDefinition.BOUNDARY, "poll");
-        String interval = connectorConfig.get(ConnectorDefinition.BOUNDARY_INTERVAL_MS);
-        return switch (boundary.trim().toLowerCase(Locale.ROOT)) {
-            case "interval" ->
-                new TransactionBoundary.Interval(
-                        interval == null ? config.offsetFlushIntervalMs() : Long.parseLong(interval.trim()));
-            case "connector" -> new TransactionBoundary.Connector();
-            default -> new TransactionBoundary.Poll();
-        };
-    }
-
-    /** The input may choose a topic, by the name of a table or a field. A config may name an internal one, to restore it. */
-    private TopicEnsurer refusingInternal(Clients.Owner owner, TopicEnsurer topics) {
-        if (clients.writesElsewhere(owner)) {
-            return topics;
-        }
-        InternalTopics internal = config.internalTopics();
-        Set<String> named = OwnTopics.namedBySource(owner.config());
-        return topic -> {
-            if (topic != null && internal.contains(topic) && !named.contains(topic)) {
-                throw new ConnectException("A record is for the internal topic " + topic
-                        + ": give the connector's topics a prefix, or leave that input out");
-            }
-            topics.ensure(topic);
-        };
-    }
-
-    private TopicEnsurer topicEnsurer(
-            Clients.Owner owner, Supplier<List<String>> expected, TaskThread thread, List<AutoCloseable> held) {
-        if (!config.topicCreation() || !TopicCreationRules.isUsedBy(owner.config())) {
-            return topic -> {}; // The broker creates the topic or refuses the records.
-        }
-        return new TopicCreator(adminFor(owner, held), TopicCreationRules.of(owner.config())::topic, expected, thread);
-    }
-
-    /** Tells the key converter of a mirror that the key may become any other. */
-    private static Map<String, String> forConverters(Map<String, String> connectorConfig) {
-        Map<String, String> settings = new HashMap<>(connectorConfig);
-        if (Mirror.isEnabled(settings)) {
-            settings.put(WorkerConfig.KEY_CONVERTER + "." + Mirror.ENABLE, "true");
-        }
-        return settings;
-    }
-
-    private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner) {
-        try (var group = new SinkGroup(clients, admin, owner)) {
-            return clients.sinkConsumer(owner, group.mayHave(clients.instanceId(owner.task())));
-        }
-    }
-
-    private Admin adminFor(Clients.Owner owner, List<AutoCloseable> held) {
-        return Clients.overridesAdmin(owner.config()) ? held(held, clients.admin(owner)) : admin;
-    }
-
-    private WorkerTask sink(
-            SinkTask task,
-            Map<String, String> taskConfig,
-            Clients.Owner owner,
-            TaskThread thread,
-            List<AutoCloseable> held) {
-        Map<String, String> connectorConfig = owner.config();
-        ErrorPolicy policy = ErrorPolicy.of(connectorConfig);
-        List<ErrorReporter> reporters = new ArrayList<>();
-        if (policy.logErrors()) {
-            reporters.add(new ErrorLog(policy.logMessages()));
-        }
-        SinkRecovery recovery = SinkRecovery.NONE;
-        if (DeadLetterParts.areWanted(connectorConfig)) {
-            var parts = new DeadLetterParts(config.groupId(), owner, adminFor(owner, held), thread);
-            Producer<byte[], byte[]> producer = held(held, clients.deadLetterProducer(owner));
-            thread.onAbandon(() -> producer.close(Duration.ZERO));
-            reporters.add(parts.sinkQueue(producer, thread.counters()));
-            recovery = parts.sinkRecovery(
-                    task,
-                    () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)),
-                    held(held, new ReplayWatch(plugins, clients, owner)));
-        }
-        ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
-        SinkTaskSettings settings = new SinkTaskSettings(
-                owner.task(),
-                task,
-                taskConfig,
-                errors,
-                thread.counters(),
-                !reporters.isEmpty(),
-                config.offsetFlushIntervalMs(),
-                recovery,
-                Clients.readsElsewhere(connectorConfig)
-                        ? TopicIdLookup.NONE
-                        : new AdminTopicIds(() -> adminFor(owner, held)),
-                clients.sinkOffsetReset(owner));
-        WorkerSinkTask workerTask = new WorkerSinkTask(
-                settings,
-                held(held, sinkConsumer(owner)),
-                new SinkPorts(
-                        () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
-                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner)))),
-                        held(held, new ScratchFile(config.jobs().stateDir())),
-                        filterSettings(connectorConfig)),
-                plugins.transformations(connectorConfig),
-                plugins.converters(connectorConfig),
-                topicsInUse(owner.task()),
-                thread,
-                pluginMetrics(thread, held));
-        thread.onAbandon(workerTask::abandon);
-        try {
-            String regex = connectorConfig.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "");
-            if (regex.isBlank()) {
-                workerTask.start(
-                        thread.nowMs(), ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TOPICS)));
-            } else {
-                workerTask.start(thread.nowMs(), Pattern.compile(regex));
-            }
-        } catch (RuntimeException e) {
-            closeAfter(workerTask, e);
-            throw e;
-        }
-        return workerTask;
-    }
-
-    private static List<String> filterSettings(Map<String, String> connectorConfig) {
-        List<String> links = new ArrayList<>();
-        int end = 0;
-        for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
-            var own = new TreeMap<>(ConnectorDefinition.withPrefix(
-                    ConnectorDefinition.TRANSFORMS + "." + alias + ".", connectorConfig));
-            links.add(own.toString()
-                    + new TreeMap<>(ConnectorDefinition.withPrefix(
-                            "predicates." + own.get("predicate") + ".", connectorConfig)));
-            end = own.getOrDefault("type", "").endsWith("ExpressionFilter") ? links.size() : end;
-        }
-        return links.subList(0, end);
-    }
-
-    private TopicsInUse topicsInUse(TaskId task) {
-        if (!config.topicTracking()) {
-            return topic -> {};
-        }
-        Set<String> noted = new HashSet<>();
-        return topic -> {
-            if (noted.add(topic) && !statuses.usesTopic(task.connector(), topic)) {
-                statuses.putTopic(log, task, topic, clock.millis());
-            }
-        };
-    }
-
-    /** The first task watches the topics of all. Those of bad records may be deleted without a loss. */
-    private LongConsumer topicCheck(Clients.Owner owner, TaskThread thread) {
-        if (owner.task().task() != 0 || clients.writesElsewhere(owner)) {
-            return nowMs -> {};
-        }
-        String connector = owner.task().connector();
-        var watch = new SourceTopicWatch(
-                admin,
-                () -> {
-                    Map<String, Uuid> ids = statuses.topicIds(connector);
-                    ids.keySet().removeAll(DeadLetterSettings.topicsOfMalformedInput(owner.config()));
-                    return ids;
-                },
-                (topic, id) -> statuses.putTopicId(log, connector, topic, id));
-        thread.showWarnings(watch::warnings);
-        return watch::check;
-    }
-
-    /** Reads the metric by which a source task can tell whether it has more to read. */
-    private Supplier<Optional<Boolean>> caughtUp(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> flag = number(ofTask, "caught-up");
-        return () -> flag.get().map(value -> value.intValue() != 0);
-    }
-
-    /** Reads the metric by which a source task can estimate its unread records. */
-    private LongSupplier remaining(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> estimate = number(ofTask, "records-remaining");
-        return () -> estimate.get().map(Number::longValue).orElse(-1L);
-    }
-
-    private Supplier<Optional<Number>> number(PluginMetrics ofTask, String metricName) {
-        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
-        return () -> {
-            Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof Number value
-                    ? Optional.of(value)
-                    : Optional.empty();
-        };
-    }
-
-    /** Reads a metric by which a source task can name its topics, separated by commas, before it has records for them. */
-    private Supplier<List<String>> topicList(PluginMetrics ofTask, String metricName) {
-        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
-        return () -> {
-            Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof String topics
-                    ? ConnectorDefinition.list(topics)
-                    : List.of();
-        };
-    }
-
-    private PluginMetrics pluginMetrics(TaskThread thread, List<AutoCloseable> held) {
-        TaskId task = thread.id();
-        var own = new PluginMetricsImpl(
-                metrics, Map.of("connector", task.connector(), "task", Integer.toString(task.task())));
-        return new HealthMetrics(held(held, own), thread.counters().vitals());
     }
 }

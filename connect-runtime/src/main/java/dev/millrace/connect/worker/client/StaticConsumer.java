@@ -38,7 +38,7 @@ final class StaticConsumer extends KafkaConsumer<byte[], byte[]> {
         }
     }
 
-    /** A member gets the partitions of the one that it replaces, without a rebalance. Those that were created since would never be read. */
+    /** A static member inherits the old assignment without a rebalance, so it would never read newer partitions. */
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         if (owesRebalance && groupMetadata().generationId() > 0) {

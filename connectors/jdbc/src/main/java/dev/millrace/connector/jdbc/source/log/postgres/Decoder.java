@@ -171,7 +171,7 @@ final class Decoder {
         return event;
     }
 
-    /** A partition's layout follows that of its table. One that comes and goes between two looks leaves the table's version as it was. */
+    /** A partition's layout follows its table's. A partition that comes and goes between two looks leaves the table's version as it was. */
     private boolean isUnknownPartition(int partition, LoggedTable parent) {
         Set<Integer> known = members.getOrDefault(parent.name(), Set.of());
         return !known.isEmpty() && !known.contains(partition);

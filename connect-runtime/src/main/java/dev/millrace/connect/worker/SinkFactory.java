@@ -1,0 +1,121 @@
+package dev.millrace.connect.worker;
+
+import static dev.millrace.connect.worker.TaskServices.closeAfter;
+import static dev.millrace.connect.worker.TaskServices.held;
+
+import dev.millrace.connect.task.ErrorHandler;
+import dev.millrace.connect.task.ErrorLog;
+import dev.millrace.connect.task.ErrorPolicy;
+import dev.millrace.connect.task.ErrorReporter;
+import dev.millrace.connect.task.SinkPorts;
+import dev.millrace.connect.task.SinkRecovery;
+import dev.millrace.connect.task.SinkTaskSettings;
+import dev.millrace.connect.task.TopicIdLookup;
+import dev.millrace.connect.task.WorkerSinkTask;
+import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.client.AdminTopicIds;
+import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.SideReader;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.supervision.TaskThread;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.connect.sink.SinkTask;
+
+/** Builds and starts a sink task, on its own thread. */
+record SinkFactory(
+        WorkerConfig config, ConfiguredPlugins plugins, Clients clients, Admin admin, TaskServices services) {
+
+    WorkerTask start(
+            SinkTask task,
+            Map<String, String> taskConfig,
+            Clients.Owner owner,
+            TaskThread thread,
+            List<AutoCloseable> held) {
+        Map<String, String> connectorConfig = owner.config();
+        ErrorPolicy policy = ErrorPolicy.of(connectorConfig);
+        List<ErrorReporter> reporters = new ArrayList<>();
+        if (policy.logErrors()) {
+            reporters.add(new ErrorLog(policy.logMessages()));
+        }
+        SinkRecovery recovery = SinkRecovery.NONE;
+        if (DeadLetterParts.areWanted(connectorConfig)) {
+            var parts = new DeadLetterParts(config.groupId(), owner, services.adminFor(owner, held), thread);
+            Producer<byte[], byte[]> producer = held(held, clients.deadLetterProducer(owner));
+            thread.onAbandon(() -> producer.close(Duration.ZERO));
+            reporters.add(parts.sinkQueue(producer, thread.counters()));
+            recovery = parts.sinkRecovery(
+                    task,
+                    () -> (SinkTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)),
+                    held(held, new ReplayWatch(plugins, clients, owner)));
+        }
+        ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
+        SinkTaskSettings settings = new SinkTaskSettings(
+                owner.task(),
+                task,
+                taskConfig,
+                errors,
+                thread.counters(),
+                !reporters.isEmpty(),
+                config.offsetFlushIntervalMs(),
+                recovery,
+                Clients.readsElsewhere(connectorConfig)
+                        ? TopicIdLookup.NONE
+                        : new AdminTopicIds(() -> services.adminFor(owner, held)),
+                clients.sinkOffsetReset(owner));
+        WorkerSinkTask workerTask = new WorkerSinkTask(
+                settings,
+                held(held, sinkConsumer(owner)),
+                new SinkPorts(
+                        () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
+                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner)))),
+                        held(held, new ScratchFile(config.jobs().stateDir())),
+                        filterSettings(connectorConfig)),
+                plugins.transformations(connectorConfig),
+                plugins.converters(connectorConfig),
+                services.topicsInUse(owner.task()),
+                thread,
+                services.pluginMetrics(thread, held));
+        thread.onAbandon(workerTask::abandon);
+        try {
+            String regex = connectorConfig.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "");
+            if (regex.isBlank()) {
+                workerTask.start(
+                        thread.nowMs(), ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TOPICS)));
+            } else {
+                workerTask.start(thread.nowMs(), Pattern.compile(regex));
+            }
+        } catch (RuntimeException e) {
+            closeAfter(workerTask, e);
+            throw e;
+        }
+        return workerTask;
+    }
+
+    private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner) {
+        try (var group = new SinkGroup(clients, admin, owner)) {
+            return clients.sinkConsumer(owner, group.mayHave(clients.instanceId(owner.task())));
+        }
+    }
+
+    private static List<String> filterSettings(Map<String, String> connectorConfig) {
+        List<String> links = new ArrayList<>();
+        int end = 0;
+        for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
+            var own = new TreeMap<>(ConnectorDefinition.withPrefix(
+                    ConnectorDefinition.TRANSFORMS + "." + alias + ".", connectorConfig));
+            links.add(own.toString()
+                    + new TreeMap<>(ConnectorDefinition.withPrefix(
+                            "predicates." + own.get("predicate") + ".", connectorConfig)));
+            end = own.getOrDefault("type", "").endsWith("ExpressionFilter") ? links.size() : end;
+        }
+        return links.subList(0, end);
+    }
+}
