@@ -122,7 +122,10 @@ final class RunServerConfig {
                 // A consumer's heartbeat thread wakes up that often.
                 settings.put(
                         "connect.consumer.retry.backoff.ms",
-                        Long.toString(CommonClientConfigs.DEFAULT_RETRY_BACKOFF_MS));
+                        ServerConfig.parseOverrides(options.overrides())
+                                .getOrDefault(
+                                        "connect.retry.backoff.ms",
+                                        Long.toString(CommonClientConfigs.DEFAULT_RETRY_BACKOFF_MS)));
             }
         }
         String providers = providersOf(part.configs().values());
