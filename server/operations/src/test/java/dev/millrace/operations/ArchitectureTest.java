@@ -12,8 +12,15 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
     @ArchTest
-    static final ArchRule operations_know_no_routes =
-            noClasses().should().dependOnClassesThat().resideInAPackage("jakarta.ws.rs..");
+    static final ArchRule operations_know_no_routes_broker_or_process = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "jakarta.ws.rs..",
+                    "dev.millrace.broker..",
+                    "dev.millrace.server..",
+                    "io.undertow..",
+                    "org.jboss..");
 
     @ArchTest
     static final ArchRule packages_have_no_cycles =
