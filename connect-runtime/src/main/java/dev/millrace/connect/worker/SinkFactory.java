@@ -4,7 +4,6 @@ import static dev.millrace.connect.worker.TaskServices.closeAfter;
 import static dev.millrace.connect.worker.TaskServices.held;
 
 import dev.millrace.connect.task.ErrorHandler;
-import dev.millrace.connect.task.ErrorLog;
 import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.SinkPorts;
@@ -41,10 +40,7 @@ record SinkFactory(
             List<AutoCloseable> held) {
         Map<String, String> connectorConfig = owner.config();
         ErrorPolicy policy = ErrorPolicy.of(connectorConfig);
-        List<ErrorReporter> reporters = new ArrayList<>();
-        if (policy.logErrors()) {
-            reporters.add(new ErrorLog(policy.logMessages()));
-        }
+        List<ErrorReporter> reporters = TaskServices.reporters(policy);
         SinkRecovery recovery = SinkRecovery.NONE;
         if (DeadLetterParts.areWanted(connectorConfig)) {
             var parts = new DeadLetterParts(config.groupId(), owner, services.adminFor(owner, held), thread);

@@ -10,7 +10,6 @@ import dev.millrace.connect.mirror.Round;
 import dev.millrace.connect.task.AtLeastOnceDelivery;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.ErrorHandler;
-import dev.millrace.connect.task.ErrorLog;
 import dev.millrace.connect.task.ErrorPolicy;
 import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.ExactlyOnceDelivery;
@@ -41,7 +40,6 @@ import dev.millrace.rows.connect.MirrorSchedule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,10 +85,7 @@ record SourceFactory(
             List<AutoCloseable> held) {
         Map<String, String> connectorConfig = owner.config();
         ErrorPolicy policy = ErrorPolicy.of(connectorConfig);
-        List<ErrorReporter> reporters = new ArrayList<>();
-        if (policy.logErrors()) {
-            reporters.add(new ErrorLog(policy.logMessages()));
-        }
+        List<ErrorReporter> reporters = TaskServices.reporters(policy);
         ErrorHandler errors = new ErrorHandler(owner.task(), policy, reporters, thread, thread.counters());
         SourceTaskSettings settings = SourceTaskSettings.of(owner.task(), task, errors, policy, thread.counters());
         Transformations<SourceRecord> transformations = plugins.transformations(connectorConfig);
@@ -278,34 +273,27 @@ record SourceFactory(
 
     /** Reads the metric by which a source task can tell whether it has more to read. */
     private Supplier<Optional<Boolean>> caughtUp(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> flag = number(ofTask, "caught-up");
+        Supplier<Optional<Number>> flag = gauge(ofTask, "caught-up", Number.class);
         return () -> flag.get().map(value -> value.intValue() != 0);
     }
 
     /** Reads the metric by which a source task can estimate its unread records. */
     private LongSupplier remaining(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> estimate = number(ofTask, "records-remaining");
+        Supplier<Optional<Number>> estimate = gauge(ofTask, "records-remaining", Number.class);
         return () -> estimate.get().map(Number::longValue).orElse(-1L);
     }
 
-    private Supplier<Optional<Number>> number(PluginMetrics ofTask, String metricName) {
+    private <T> Supplier<Optional<T>> gauge(PluginMetrics ofTask, String metricName, Class<T> type) {
         MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
-        return () -> {
-            Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof Number value
-                    ? Optional.of(value)
-                    : Optional.empty();
-        };
+        return () -> Optional.ofNullable(metrics.metric(name))
+                .map(Metric::metricValue)
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     /** Reads a metric by which a source task can name its topics, separated by commas, before it has records for them. */
     private Supplier<List<String>> topicList(PluginMetrics ofTask, String metricName) {
-        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
-        return () -> {
-            Metric metric = metrics.metric(name);
-            return metric != null && metric.metricValue() instanceof String topics
-                    ? ConnectorDefinition.list(topics)
-                    : List.of();
-        };
+        Supplier<Optional<String>> topics = gauge(ofTask, metricName, String.class);
+        return () -> topics.get().map(ConnectorDefinition::list).orElse(List.of());
     }
 }

@@ -2,11 +2,15 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.health.HealthMetrics;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.task.ErrorLog;
+import dev.millrace.connect.task.ErrorPolicy;
+import dev.millrace.connect.task.ErrorReporter;
 import dev.millrace.connect.task.TopicsInUse;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,15 @@ record TaskServices(
     static <T extends AutoCloseable> T held(List<AutoCloseable> held, T resource) {
         held.add(resource);
         return resource;
+    }
+
+    /** Returns a list with the log of errors, if that is wanted. The caller may add to it. */
+    static List<ErrorReporter> reporters(ErrorPolicy policy) {
+        List<ErrorReporter> reporters = new ArrayList<>();
+        if (policy.logErrors()) {
+            reporters.add(new ErrorLog(policy.logMessages()));
+        }
+        return reporters;
     }
 
     static void closeAfter(WorkerTask workerTask, RuntimeException failure) {

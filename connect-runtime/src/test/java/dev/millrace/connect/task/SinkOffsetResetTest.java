@@ -35,13 +35,7 @@ class SinkOffsetResetTest {
     private final WholeTransactions whole = new WholeTransactions(
             new SinkInput(consumer, new PausedPartitions(consumer), MirrorSinkTaskTest.withoutMirror(consumer)),
             HeldMemory.HEAP);
-    private final SinkOffsets offsets = new SinkOffsets(
-            new TaskId("sink", 0),
-            consumer,
-            new DeadOffsets(),
-            new ConnectorLedger(),
-            whole,
-            MirrorSinkTaskTest.withoutFilter(consumer));
+    private final SinkOffsets offsets = newOffsets();
     private final List<String> warnings = new ArrayList<>();
 
     @BeforeEach
@@ -90,13 +84,7 @@ class SinkOffsetResetTest {
     @ParameterizedTest
     @CsvSource({"0,Lost up to 5 records", "2,Lost up to 3 records", "3,", "4,"})
     void a_target_that_has_gone_back_loses_the_records_that_it_had(long position, String warning) {
-        var before = new SinkOffsets(
-                new TaskId("sink", 0),
-                consumer,
-                new DeadOffsets(),
-                new ConnectorLedger(),
-                whole,
-                MirrorSinkTaskTest.withoutFilter(consumer));
+        var before = newOffsets();
         var last = new ConsumerRecord<byte[], byte[]>("in", 0, 3, null, null);
         before.add(Map.of(IN, 0L));
         before.accepted().add(List.of(new ConsumedRecord(last, SchemaAndValue.NULL, SchemaAndValue.NULL, 0L, null)));
@@ -150,5 +138,15 @@ class SinkOffsetResetTest {
 
         assertThat(consumer.committed(Set.of(IN)).get(IN).offset()).isEqualTo(10);
         assertThat(warnings).isEmpty();
+    }
+
+    private SinkOffsets newOffsets() {
+        return new SinkOffsets(
+                new TaskId("sink", 0),
+                consumer,
+                new DeadOffsets(),
+                new ConnectorLedger(),
+                whole,
+                MirrorSinkTaskTest.withoutFilter(consumer));
     }
 }

@@ -38,7 +38,7 @@ abstract class LogFixture extends SourceFixture {
 
     static String words(List<SourceRecord> records) {
         return records.stream()
-                .map(PostgresLogTest::word)
+                .map(LogFixture::word)
                 .filter(word -> !ROUTINE.contains(word))
                 .collect(Collectors.joining(" "));
     }
