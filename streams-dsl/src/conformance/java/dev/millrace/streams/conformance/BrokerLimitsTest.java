@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsBuilder;
+import dev.millrace.streams.Topology;
+import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Applications on a broker whose limits let them commit nothing. */
+/** Applications that exceed the limits of a broker. */
 @Tag("long")
 class BrokerLimitsTest {
 
@@ -24,7 +30,13 @@ class BrokerLimitsTest {
 
     @BeforeAll
     static void startBroker() {
-        cluster = TestCluster.with(Map.of("offset.metadata.max.bytes", "32", "transaction.max.timeout.ms", "20000"));
+        cluster = TestCluster.with(Map.of(
+                "offset.metadata.max.bytes",
+                "32",
+                "transaction.max.timeout.ms",
+                "20000",
+                "message.max.bytes",
+                "10000"));
     }
 
     @AfterAll
@@ -53,5 +65,40 @@ class BrokerLimitsTest {
             Awaitility.await().until(() -> instance.state() == ApplicationState.ERROR);
             assertThat(instance.failure()).hasMessageContaining("raise " + limit);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
+    void a_result_that_is_too_large_between_tiny_ones_stops_the_application(String guarantee) {
+        String out = cluster.newTopic("out", 1);
+        try (var instances = new Instances(cluster, largeBetweenTiny(out), Map.of("processing.guarantee", guarantee))) {
+            StreamsApplication instance = instances.start("a");
+
+            Awaitility.await().until(() -> instance.state() == ApplicationState.ERROR);
+            assertThat(instance.failure()).hasMessageContaining("A record can't be written to " + out);
+        }
+    }
+
+    @Test
+    void a_handler_leaves_out_a_result_that_is_too_large_between_tiny_ones() {
+        String out = cluster.newTopic("out", 1);
+        var settings =
+                Map.of("processing.guarantee", "at_least_once", "production.exception.handler", "log-and-continue");
+        try (var instances = new Instances(cluster, largeBetweenTiny(out), settings)) {
+            instances.start("a");
+
+            Awaitility.await().until(() -> cluster.read(out).size() >= 2);
+            assertThat(cluster.read(out)).map(record -> record.value().length).startsWith(1, 2);
+        }
+    }
+
+    private static Topology largeBetweenTiny(String out) {
+        String in = cluster.newTopic("in", 1);
+        cluster.produce(in, List.of(new Event("k", "v", 1)));
+        var builder = new StreamsBuilder();
+        builder.stream(in, Consumed.with(Serdes.String(), Serdes.String()))
+                .flatMapValues(value -> List.of(value, value.repeat(20_000), value.repeat(2)))
+                .to(out, Produced.with(Serdes.String(), Serdes.String()));
+        return builder.build();
     }
 }

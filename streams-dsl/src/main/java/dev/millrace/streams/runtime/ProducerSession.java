@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.process.Counters;
@@ -40,6 +41,7 @@ final class ProducerSession implements RecordCollector, Callback {
     private final boolean exactlyOnce;
     private final TransactionTimeout timeout;
     private final FutureTimestamps futureTimestamps;
+    private final SplitGuard guard;
     private final Counters counters;
     /** The failure that ends the session; mostly set by the producer's own thread. */
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
@@ -55,11 +57,13 @@ final class ProducerSession implements RecordCollector, Callback {
             boolean exactlyOnce,
             TransactionTimeout timeout,
             FutureTimestamps futureTimestamps,
+            SplitGuard guard,
             Counters counters) {
         this.producer = producer;
         this.exactlyOnce = exactlyOnce;
         this.timeout = timeout;
         this.futureTimestamps = futureTimestamps;
+        this.guard = guard;
         this.counters = counters;
     }
 
@@ -69,8 +73,9 @@ final class ProducerSession implements RecordCollector, Callback {
             boolean exactlyOnce,
             TransactionTimeout timeout,
             FutureTimestamps futureTimestamps,
+            SplitGuard guard,
             Counters counters) {
-        var session = new ProducerSession(producer, exactlyOnce, timeout, futureTimestamps, counters);
+        var session = new ProducerSession(producer, exactlyOnce, timeout, futureTimestamps, guard, counters);
         if (session.exactlyOnce) {
             boolean ready = false;
             try {
@@ -136,6 +141,9 @@ final class ProducerSession implements RecordCollector, Callback {
     }
 
     private void send(Callback callback, ProducerRecord<byte[], byte[]> record) {
+        if (guard.needsFlushBefore(record)) {
+            awaitSent();
+        }
         checkDelivered();
         try {
             begin();

@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.StreamsException;
@@ -329,6 +330,7 @@ public final class StreamThread implements Runnable {
                     engine.settings.exactlyOnce(),
                     transactionTimeout,
                     engine.futureTimestamps,
+                    new SplitGuard(topic -> SplitGuard.limitOf(admin, topic)),
                     engine.counters());
             session = open;
             if (abandoned) {

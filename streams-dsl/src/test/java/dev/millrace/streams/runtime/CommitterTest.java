@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.kstream.Consumed;
@@ -80,7 +81,12 @@ class CommitterTest implements Clock {
                 settings, new InternalTopics("job", builder.build().plan()));
         engine = new Engine(settings, frontEnd, "process", new Counters(), this, () -> false, Hosting.NONE);
         session = ProducerSession.open(
-                producer, true, engine.clients.transactionTimeout(this), engine.futureTimestamps, engine.counters());
+                producer,
+                true,
+                engine.clients.transactionTimeout(this),
+                engine.futureTimestamps,
+                new SplitGuard(topic -> Integer.MAX_VALUE),
+                engine.counters());
 
         FrontEnd.TaskFactory factory = frontEnd.taskFactory("process", 1);
         var tables = new LocalTables(engine.state, engine.stateSettings, this);

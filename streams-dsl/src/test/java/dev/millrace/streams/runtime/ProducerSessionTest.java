@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.millrace.rows.producer.SplitGuard;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.process.Counters;
@@ -31,7 +32,13 @@ class ProducerSessionTest {
     private final TransactionTimeout timeout = new TransactionTimeout(100, () -> runningMs);
 
     private ProducerSession open(boolean exactlyOnce) {
-        return ProducerSession.open(producer, exactlyOnce, timeout, FutureTimestamps.UNCHANGED, new Counters());
+        return ProducerSession.open(
+                producer,
+                exactlyOnce,
+                timeout,
+                FutureTimestamps.UNCHANGED,
+                new SplitGuard(topic -> Integer.MAX_VALUE),
+                new Counters());
     }
 
     @Test
@@ -96,6 +103,7 @@ class ProducerSessionTest {
                     true,
                     timeout,
                     FutureTimestamps.UNCHANGED,
+                    new SplitGuard(topic -> Integer.MAX_VALUE),
                     new Counters());
             session.send(RECORD, refusals::add);
             runningMs += workMs;
