@@ -56,18 +56,9 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
         JsonToken token = json.currentToken();
         return switch (this) {
             case BOOLEAN -> Boolean.valueOf(require(json, token.isBoolean()).getBooleanValue());
-            case INT8 -> Byte.valueOf((byte) whole(json, Byte.MIN_VALUE, Byte.MAX_VALUE));
-            case INT16 -> Short.valueOf((short) whole(json, Short.MIN_VALUE, Short.MAX_VALUE));
-            case INT32 -> Integer.valueOf((int) whole(json, Integer.MIN_VALUE, Integer.MAX_VALUE));
-            case INT64 -> Long.valueOf(whole(json, Long.MIN_VALUE, Long.MAX_VALUE));
-            case FLOAT32 ->
-                Float.valueOf(token.isNumeric() ? JsonNumbers.float32(json.getText()) : (float) notFinite(json));
-            case FLOAT64 -> Double.valueOf(token.isNumeric() ? JsonNumbers.float64(json.getText()) : notFinite(json));
-            case STRING -> text(json);
-            case BYTES -> bytes(text(json));
-            case DATE -> Dates.ofEpochDay((int) whole(json, Integer.MIN_VALUE, Integer.MAX_VALUE));
-            case TIME -> new Date(whole(json, 0, Dates.DAY_MS));
-            case TIMESTAMP -> new Date(whole(json, Long.MIN_VALUE, Long.MAX_VALUE));
+            case FLOAT32, FLOAT64 -> token.isNumeric() ? ofNumber(json.getText()) : notFinite(json);
+            case STRING, BYTES -> ofText(text(json));
+            default -> ofWhole(JsonNumbers.int64(require(json, token.isNumeric())));
         };
     }
 
@@ -75,19 +66,29 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
     public Object ofFlat(Object value) throws ValueException {
         return switch (this) {
             case BOOLEAN -> as(Boolean.class, value);
-            case INT8 -> Byte.valueOf((byte) within(as(Long.class, value), Byte.MIN_VALUE, Byte.MAX_VALUE));
-            case INT16 -> Short.valueOf((short) within(as(Long.class, value), Short.MIN_VALUE, Short.MAX_VALUE));
-            case INT32 -> Integer.valueOf((int) within(as(Long.class, value), Integer.MIN_VALUE, Integer.MAX_VALUE));
-            case INT64 -> as(Long.class, value);
-            case FLOAT32 ->
-                Float.valueOf(JsonNumbers.float32(as(Number.class, value).toString()));
-            case FLOAT64 ->
-                Double.valueOf(JsonNumbers.float64(as(Number.class, value).toString()));
-            case STRING -> as(String.class, value);
-            case BYTES -> bytes(as(String.class, value));
-            case DATE -> Dates.ofEpochDay((int) within(as(Long.class, value), Integer.MIN_VALUE, Integer.MAX_VALUE));
-            case TIME -> new Date(within(as(Long.class, value), 0, Dates.DAY_MS));
-            case TIMESTAMP -> new Date(as(Long.class, value));
+            case FLOAT32, FLOAT64 -> ofNumber(as(Number.class, value).toString());
+            case STRING, BYTES -> ofText(as(String.class, value));
+            default -> ofWhole(as(Long.class, value));
+        };
+    }
+
+    private Object ofNumber(String text) throws ValueException {
+        return this == FLOAT32 ? (Object) JsonNumbers.float32(text) : (Object) JsonNumbers.float64(text);
+    }
+
+    private Object ofText(String text) throws ValueException {
+        return this == BYTES ? bytes(text) : text;
+    }
+
+    private Object ofWhole(long value) throws ValueException {
+        return switch (this) {
+            case INT8 -> Byte.valueOf((byte) within(value, Byte.MIN_VALUE, Byte.MAX_VALUE));
+            case INT16 -> Short.valueOf((short) within(value, Short.MIN_VALUE, Short.MAX_VALUE));
+            case INT32 -> Integer.valueOf((int) within(value, Integer.MIN_VALUE, Integer.MAX_VALUE));
+            case DATE -> Dates.ofEpochDay((int) within(value, Integer.MIN_VALUE, Integer.MAX_VALUE));
+            case TIME -> new Date(within(value, 0, Dates.DAY_MS));
+            case TIMESTAMP -> new Date(value);
+            default -> Long.valueOf(value);
         };
     }
 
@@ -146,10 +147,6 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
         return require(json, json.hasToken(JsonToken.VALUE_STRING)).getText();
     }
 
-    private long whole(JsonParser json, long min, long max) throws IOException, ValueException {
-        return within(JsonNumbers.int64(require(json, json.currentToken().isNumeric())), min, max);
-    }
-
     private long within(long value, long min, long max) throws ValueException {
         if (value < min || value > max) {
             throw unfit("is outside the range of " + typeName());
@@ -158,11 +155,11 @@ public enum JsonPrimitive implements JsonDecoder, JsonEncoder {
     }
 
     /** JSON has no notation for these numbers, so they are written as strings. */
-    private double notFinite(JsonParser json) throws IOException, ValueException {
-        return switch (text(json)) {
-            case "NaN" -> Double.NaN;
-            case "Infinity" -> Double.POSITIVE_INFINITY;
-            case "-Infinity" -> Double.NEGATIVE_INFINITY;
+    private Object notFinite(JsonParser json) throws IOException, ValueException {
+        String text = text(json);
+        return switch (text) {
+            case "NaN", "Infinity", "-Infinity" ->
+                this == FLOAT32 ? (Object) Float.valueOf(text) : Double.valueOf(text);
             default -> throw mismatch(json, typeName());
         };
     }

@@ -35,10 +35,11 @@ public final class UsualText {
         return number(bytes, 0, bytes.length, '.');
     }
 
-    /** Reads 12 or -12.50, with the scale that is written. */
+    /** Reads 12 or -12.50, with the scale that is written. Neither 007 nor -0 is usual: a decimal would lose the zeros or the sign. */
     public static @Nullable BigDecimal number(byte[] text, int start, int end, char point) {
         int first = start < end && text[start] == '-' ? start + 1 : start;
-        if (first == end || end - first > NUMBER_LENGTH_MAX) {
+        boolean hasLeadingZero = end - first > 1 && text[first] == '0' && text[first + 1] != point;
+        if (first == end || end - first > NUMBER_LENGTH_MAX || hasLeadingZero) {
             return null;
         }
         long digits = 0;
@@ -52,7 +53,7 @@ public final class UsualText {
                 return null;
             }
         }
-        return BigDecimal.valueOf(first == start ? digits : -digits, scale);
+        return first > start && digits == 0 ? null : BigDecimal.valueOf(first == start ? digits : -digits, scale);
     }
 
     public static @Nullable Temporal time(String text) {

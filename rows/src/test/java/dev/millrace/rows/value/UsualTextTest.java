@@ -16,7 +16,7 @@ class UsualTextTest {
     private static final String CHARACTERS = "0123456789012345-+:.,TtZz /\u0663";
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "-7", "007", "12.50", "-0.001", "999999999999999999"})
+    @ValueSource(strings = {"0", "-7", "12.50", "-0.001", "999999999999999999"})
     void agrees_with_big_decimal_on_a_number_and_its_mutations(String form) {
         assertThat(UsualText.number(form)).isEqualTo(new BigDecimal(form));
         for (String text : mutations(form)) {
@@ -25,6 +25,13 @@ class UsualTextTest {
                 assertThat(usual).as("%s", text).isEqualTo(new BigDecimal(text));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"007", "-00.5", "-0", "-0.00"})
+    void leaves_out_a_number_whose_value_lacks_a_zero_or_the_sign(String text) throws ValueException {
+        assertThat(UsualText.number(text)).isNull();
+        assertThat(Numbers.toDecimal(text)).isEqualTo(new BigDecimal(text));
     }
 
     @ParameterizedTest

@@ -84,12 +84,6 @@ public final class UsualCells {
         if (number == null) {
             return null;
         }
-        int first = bytes[start] == '-' ? start + 1 : start;
-        // A leading zero may mark a code, and only a float keeps the sign of zero.
-        if ((bytes[first] == '0' && first + 1 < end && bytes[first + 1] != point)
-                || (first > start && number.signum() == 0)) {
-            return null;
-        }
         if (kind == Kind.DECIMAL) {
             return number.scale() > scale ? null : number.setScale(scale);
         }
