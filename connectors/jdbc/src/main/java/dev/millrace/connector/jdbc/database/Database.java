@@ -130,10 +130,20 @@ public final class Database implements AutoCloseable {
         try {
             return jdbi.withHandle(work);
         } catch (SQLException e) {
-            throw new ConnectionException(e);
+            throw dropSpoiled(new ConnectionException(e));
+        } catch (JdbiException e) {
+            throw dropSpoiled(e);
         } finally {
             contact.onRequestEnd(this);
         }
+    }
+
+    private JdbiException dropSpoiled(JdbiException e) {
+        SQLException failure = cause(e);
+        if (failure != null && config.dialect().spoilsConnection(failure)) {
+            connection.close();
+        }
+        return e;
     }
 
     public void run(HandleConsumer<SQLException> work) {

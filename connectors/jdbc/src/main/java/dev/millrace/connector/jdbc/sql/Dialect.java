@@ -184,6 +184,11 @@ public interface Dialect {
     /** Returns whether a retry may help: the connection broke, a lock was not free, the server is busy. */
     boolean isTransient(SQLException failure);
 
+    /** Returns whether the driver may be wrong about its open transaction after this failure. */
+    default boolean spoilsConnection(SQLException failure) {
+        return false;
+    }
+
     /** Returns whether the database undid the transaction for the sake of another one, so that it can run again at once. */
     default boolean isConflict(SQLException failure) {
         return String.valueOf(failure.getSQLState()).startsWith("40");

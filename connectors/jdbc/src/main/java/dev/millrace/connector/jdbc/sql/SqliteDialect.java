@@ -17,11 +17,12 @@ public final class SqliteDialect implements Dialect {
     private static final String LOCK_TIMEOUT_MS = "4000";
     private static final Set<String> RUNNING_CODE = Set.of("enable_load_extension", "temp_store_directory");
 
+    private static final int BUSY = 5;
     private static final int CANT_OPEN = 14;
     private static final int NOT_A_DATABASE = 26;
 
     /** Result codes for a busy or locked file, failed input or output, a full disk, and one that can't be opened. */
-    private static final Set<Integer> TRANSIENT = Set.of(5, 6, 10, 13, CANT_OPEN, 15);
+    private static final Set<Integer> TRANSIENT = Set.of(BUSY, 6, 10, 13, CANT_OPEN, 15);
 
     /** Result codes for a value that is too large, a constraint, and a type that does not match. */
     private static final Set<Integer> OF_RECORD = Set.of(18, 19, 20);
@@ -106,6 +107,12 @@ public final class SqliteDialect implements Dialect {
     @Override
     public boolean isTransient(SQLException failure) {
         return TRANSIENT.contains(code(failure));
+    }
+
+    /** The driver notes the start or end of a transaction before it gets the file's lock. */
+    @Override
+    public boolean spoilsConnection(SQLException failure) {
+        return code(failure) == BUSY;
     }
 
     @Override
