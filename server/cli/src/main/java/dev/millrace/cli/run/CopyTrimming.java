@@ -2,12 +2,17 @@ package dev.millrace.cli.run;
 
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.expiry.Trimming;
+import dev.millrace.pipeline.operate.rewind.SourceReset;
 import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A sink commits the rows of a file when that is finished, and can't continue an unfinished one. So the first pass of a copy into whole
  * files deletes the rows that the sink has read, and starts again from its source after an interruption. A later pass keeps its rows: the
- * files may have earlier ones that the source has lost.
+ * files may have earlier ones that the source has lost. So does a copy whose source removes its files.
  */
 public final class CopyTrimming implements RunStep {
 
@@ -43,12 +48,29 @@ public final class CopyTrimming implements RunStep {
 
     @Override
     public void onDeployed(RunningWorker worker, Plan plan) {
-        boolean writesWholeFiles = plan.configs().values().stream().anyMatch(CopyTrimming::writesWholeFiles);
-        if (writesWholeFiles && begins && trimming == null) {
+        Collection<Map<String, String>> parts = plan.configs().values();
+        if (isWithinOneFile(parts)) {
+            return;
+        }
+        boolean writesWholeFiles = parts.stream().anyMatch(CopyTrimming::writesWholeFiles);
+        if (writesWholeFiles && readsAgain(parts) && begins && trimming == null) {
             note("");
         }
         trimming = new Trimming(
                 worker, plan.graph(), writesWholeFiles && Files.exists(firstPass) ? () -> note("trimmed") : null);
+    }
+
+    /** A source that waits in the middle of a table keeps its lock on the database's file, and so its sink from writing. */
+    static boolean isWithinOneFile(Collection<Map<String, String>> parts) {
+        List<String> files = parts.stream()
+                .flatMap(config -> Stream.ofNullable(EmbeddedUrl.of(config.getOrDefault("connection.url", ""))))
+                .map(EmbeddedUrl::file)
+                .toList();
+        return Set.copyOf(files).size() < files.size();
+    }
+
+    static boolean readsAgain(Collection<Map<String, String>> parts) {
+        return parts.stream().noneMatch(SourceReset::removesFiles);
     }
 
     private static boolean writesWholeFiles(Map<String, String> config) {
