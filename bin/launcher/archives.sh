@@ -7,6 +7,7 @@
 TRAINING_SECONDS_MAX=300
 # A busy machine can make a training fail, so a failure is not for good.
 RETRY_MINUTES=15
+UNUSED_DAYS_MAX=30
 
 # Writes the archive of one kind, and the output of its training, to a folder in $SCRATCH.
 train() {
@@ -27,11 +28,18 @@ train() {
 
 discard_archives() { rm -rf "$SCRATCH"; }
 
+# Each update of Java or of the package, and each move, leaves archives behind. Another package may share the cache.
+remove_unused() {
+  find "$CACHE/" -maxdepth 1 \( -name '[0-9][0-9]-[0-9]*-*.aot' -o -name '[0-9][0-9]-[0-9]*-*.jsa' \) ! -name "${ARCHIVES##*/}-*" \
+    -atime "+$UNUSED_DAYS_MAX" -delete 2>/dev/null || true
+}
+
 # Makes the archives of the named kinds, all at the same time. A failed training leaves its output in place of the archive.
 make_archives() {
   local kind step=0 failed=''
   SCRATCH=$(mktemp -d "$CACHE/making.XXXXXX" 2>/dev/null) || return 0
   local state="making class archives for quick starts, once ($*)"
+  remove_unused
   begin_steps discard_archives
   touch -r "$NEWEST_JAR" "$SCRATCH/jars" # They may be replaced meanwhile.
   for kind in "$@"; do
@@ -47,7 +55,7 @@ make_archives() {
   for kind in "$@"; do
     if wait "${STEPS[step++]}" 2>/dev/null && [ -s "$SCRATCH/$kind/archive" ]; then
       # It gets its name in one step: no other command sees a part of it.
-      touch -r "$SCRATCH/jars" "$SCRATCH/$kind/archive"
+      touch -m -r "$SCRATCH/jars" "$SCRATCH/$kind/archive"
       mv -f "$SCRATCH/$kind/archive" "$ARCHIVES-$kind.$SUFFIX"
       rm -f "$ARCHIVES-$kind.failed"
     elif mv -f "$SCRATCH/$kind/output" "$ARCHIVES-$kind.failed" 2>/dev/null; then

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -66,7 +67,9 @@ public final class Packages {
     private static void copy(TarArchiveInputStream in, TarArchiveOutputStream out, @Nullable Platform platform)
             throws IOException {
         Map<String, String> jarsByDigest = new HashMap<>();
+        String folder = "";
         for (TarArchiveEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+            folder = entry.getName().substring(0, entry.getName().indexOf('/') + 1);
             byte[] content = in.readAllBytes();
             if (entry.getName().endsWith(".jar")) {
                 String first = jarsByDigest.putIfAbsent(digest(content), entry.getName());
@@ -82,6 +85,19 @@ public final class Packages {
             out.write(content);
             out.closeArchiveEntry();
         }
+        if (platform != null) {
+            name(platform, folder, out);
+        }
+    }
+
+    /** Adds the file by which the launcher refuses other platforms. */
+    private static void name(Platform platform, String folder, TarArchiveOutputStream out) throws IOException {
+        byte[] content = (platform.name() + "\n").getBytes(StandardCharsets.UTF_8);
+        var entry = new TarArchiveEntry(folder + "PLATFORM");
+        entry.setSize(content.length);
+        out.putArchiveEntry(entry);
+        out.write(content);
+        out.closeArchiveEntry();
     }
 
     private static TarArchiveEntry link(TarArchiveEntry copy, String original) {

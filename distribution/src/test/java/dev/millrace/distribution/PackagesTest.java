@@ -44,6 +44,7 @@ class PackagesTest {
             assertThat(out.resolve(file)).hasSameBinaryContentAs(folder.resolve("in/" + file));
         }
         assertThat(out.resolve("start")).isExecutable();
+        assertThat(out.resolve("PLATFORM")).doesNotExist();
     }
 
     @Test
@@ -52,6 +53,7 @@ class PackagesTest {
 
         assertThat(entries(out.resolve("b/copy.jar"))).containsExactly("A.class", "linux/amd64/a.so");
         assertThat(entries(out.resolve("c/other.jar"))).containsExactly("B.class", "libb.so");
+        assertThat(out.resolve("PLATFORM")).hasContent("linux-x86_64");
     }
 
     private Path unpack(Platform platform) throws IOException, InterruptedException {

@@ -84,6 +84,15 @@ class LauncherTest {
     }
 
     @Test
+    void refuses_the_package_of_another_platform() throws IOException, InterruptedException {
+        Files.writeString(home.resolve("PLATFORM"), "macos-aarch64\n");
+        Files.writeString(
+                home.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\nOS_ARCH=\"aarch64\"\nOS_NAME=\"Linux\"\n");
+
+        assertThat(finish(start(Map.of()), 1)).contains("this package is for macos-aarch64", "is for linux-aarch64");
+    }
+
+    @Test
     void builds_again_after_an_edit_during_a_build_and_after_a_removal() throws IOException, InterruptedException {
         Files.writeString(home.resolve("pom.xml"), "<project/>");
         Files.createDirectories(home.resolve("server/src/main"));
@@ -302,6 +311,20 @@ class LauncherTest {
             }
             assertThat(trainings()).isEqualTo(3);
             assertThat(cached()).hasSize(1);
+        }
+
+        @Test
+        void a_maker_removes_the_archives_that_are_long_unused() throws IOException, InterruptedException {
+            Path cache = Files.createDirectory(home.resolve("cache"));
+            for (String name : List.of("21-1-run.jsa", "25-2-run.aot", "app.jsa")) {
+                Files.setAttribute(
+                        Files.createFile(cache.resolve(name)), "lastAccessTime", FileTime.from(Instant.EPOCH));
+            }
+            Path used = Files.createFile(cache.resolve("25-3-run.aot"));
+
+            launchAndTrain("run");
+
+            assertThat(cached()).hasSize(3).contains(used, cache.resolve("app.jsa"));
         }
 
         @Test
