@@ -105,7 +105,7 @@ class WriteBehindTest {
     void gathers_for_a_limited_time() {
         JdbcSinkTask task = start(Worker.strict());
         task.put(batch(1));
-        nowMs += 100;
+        nowMs += 500;
         task.put(batch(2));
         awaitRows(3 * BATCH);
     }

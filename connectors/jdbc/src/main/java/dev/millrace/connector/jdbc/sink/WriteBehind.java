@@ -29,7 +29,8 @@ final class WriteBehind implements AutoCloseable {
     /** Two batches of this size in a row are load. */
     private static final int LOAD_RECORDS = 250;
 
-    private static final long GATHER_MS_MAX = 100;
+    /** Lets tasks that share a core fill their transactions too. */
+    private static final long GATHER_MS_MAX = 500;
 
     /** Leaves room for the running transaction and the next one, and for a batch beyond the limit in each. */
     private static final int TRANSACTIONS_PER_MEMORY = 3;
