@@ -123,9 +123,18 @@ final class Feed implements AutoCloseable {
 
     /** Starts tasks at the committed offsets, with the partitions in turn. Running tasks end without a commit. */
     Feed start(int count, Map<String, String> settings) {
+        startUnopened(count, settings);
+        while (!unopened.isEmpty()) {
+            openNext();
+        }
+        return this;
+    }
+
+    /** Starts tasks that get their partitions from {@link #openNext}. */
+    Feed startUnopened(int count, Map<String, String> settings) {
         close();
         for (int i = 0; i < count; i++) {
-            JdbcSinkTask task = new JdbcSinkTask(new Sink.Host(() -> nowMs, waitingBytesMax, this::openNext));
+            JdbcSinkTask task = new JdbcSinkTask(new Sink.Host(() -> nowMs, waitingBytesMax));
             task.initialize(worker);
             task.start(settings);
             tasks.add(task);
@@ -137,19 +146,14 @@ final class Feed implements AutoCloseable {
             positions.put(partition, committed.getOrDefault(partition, 0L));
             unopened.add(partition);
         }
-        while (!unopened.isEmpty()) {
-            openNext();
-        }
-        seek();
         return this;
     }
 
-    /** Also runs while a task pauses. */
-    private void openNext() {
-        TopicPartition partition = unopened.poll();
-        if (partition != null) {
-            owners.get(partition).open(List.of(partition));
-        }
+    Feed openNext() {
+        TopicPartition partition = unopened.remove();
+        owners.get(partition).open(List.of(partition));
+        seek();
+        return this;
     }
 
     /** Delivers the next records of a topic. */

@@ -128,21 +128,39 @@ class RecreatedTopicTest {
         assertThat(notes()).isEqualTo("abcd");
     }
 
-    @Test
-    void a_task_with_new_rows_waits_until_another_has_noticed_their_dropped_table() {
+    private Map<String, String> described() {
         var described = new HashMap<>(settings);
         described.put("table.description", "true");
+        return described;
+    }
+
+    @Test
+    void a_dropped_table_gets_each_row_once_though_the_task_of_the_first_partition_is_late() {
         addNotes("notes:1", "cd");
         addNotes("notes:0", "ab");
-        feed.start(2, described).drain().flush();
+        feed.start(2, described()).drain().flush();
         sink.database.execute("DROP TABLE notes");
 
         addNotes("notes:1", "e");
-        feed.start(2, described).poll("notes:1", 9).flush();
-
+        feed.startUnopened(2, described()).openNext().poll("notes:1", 9);
         assertThat(notes()).isEqualTo("cde");
-        feed.drain().flush();
+
+        feed.openNext().drain().flush();
         assertThat(notes()).isEqualTo("abcde");
+    }
+
+    @Test
+    void new_rows_of_an_early_task_do_not_hide_that_their_table_was_emptied() {
+        feed.add("orders:1", "id", 1, "state", "old");
+        feed.add("orders:0", "id", 2, "state", "old");
+        feed.start(2, described()).drain().flush();
+        sink.database.execute("DELETE FROM orders");
+
+        feed.add("orders:1", "id", 3, "state", "new");
+        feed.startUnopened(2, described()).openNext().poll("orders:1", 9);
+        feed.openNext().drain().flush();
+
+        assertThat(sink.rows("SELECT COUNT(*) FROM orders")).containsExactly(3L);
     }
 
     @Test

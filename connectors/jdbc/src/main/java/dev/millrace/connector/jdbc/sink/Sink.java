@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
-import dev.millrace.connector.jdbc.sink.table.EmptiedTables;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
@@ -18,8 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -44,16 +41,11 @@ public final class Sink implements AutoCloseable {
      *
      * @param clockMs a time that never goes back
      * @param heldBytesMax the memory for the waiting rows of a connector, and that for the gathered rows of all connectors
-     * @param pause lets other tasks work for a moment
      */
-    public record Host(LongSupplier clockMs, long heldBytesMax, Runnable pause) {
+    public record Host(LongSupplier clockMs, long heldBytesMax) {
 
         public static final Host JVM = new Host(
                 () -> System.nanoTime() / 1_000_000, Runtime.getRuntime().maxMemory() / 8);
-
-        public Host(LongSupplier clockMs, long heldBytesMax) {
-            this(clockMs, heldBytesMax, () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS)));
-        }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Sink.class);
@@ -69,15 +61,9 @@ public final class Sink implements AutoCloseable {
     /** A pause of this length ends the load. */
     private static final long LOAD_PAUSE_MS = 10;
 
-    /** The wait for another task's rewind has an end: a task that has opened its partitions before does not look again. */
-    private static final int REWIND_LOOKS_MAX = 100;
-
-    private static final long PAUSE_MS = 50;
-
     private final JdbcSinkConfig config;
     private final SinkTaskContext context;
     private final LongSupplier clockMs;
-    private final Runnable pause;
     private final Database database;
     private final @Nullable SinkOffsets offsets;
     private final WaitingRows waiting;
@@ -101,7 +87,6 @@ public final class Sink implements AutoCloseable {
         this.config = config;
         this.context = context;
         this.clockMs = host.clockMs();
-        this.pause = host.pause();
         this.database = database;
         this.offsets = stored;
         this.waiting = new WaitingRows(
@@ -172,31 +157,16 @@ public final class Sink implements AutoCloseable {
         writer.onOpened();
         endIdleTransactions();
         Map<String, String> topicIds = offsets == null ? Map.of() : TopicIds.of(assigned, context);
-        Set<String> topics = topicsOfFirst(assigned);
-        ownTopics.addAll(topics);
+        Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        ownTopics.addAll(topicsOfFirst(assigned));
         database.attempt(FAILED, () -> {
             if (described != null && offsets != null) {
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
-                awaitRewinds(described.emptied(), assigned);
             }
             partitions
                     .open(assigned, topicIds, partition -> TopicIds.exists(partition, context))
                     .forEach(context::offset);
         });
-    }
-
-    /**
-     * Waits for the tasks that look after the tables of other topics. Else this one would go on behind marks that are about to be removed, and
-     * its new rows would hide that a table was emptied.
-     */
-    private void awaitRewinds(EmptiedTables emptied, Collection<TopicPartition> assigned) {
-        Set<String> topics = assigned.stream()
-                .map(TopicPartition::topic)
-                .filter(topic -> !ownTopics.contains(topic))
-                .collect(Collectors.toSet());
-        for (int look = 0; look < REWIND_LOOKS_MAX && !topics.isEmpty() && emptied.areUnnoticed(topics); look++) {
-            pause.run();
-        }
     }
 
     private static Set<String> topicsOfFirst(Collection<TopicPartition> partitions) {

@@ -428,30 +428,29 @@ final class SinkOffsets {
     }
 
     /** Has all partitions of a topic written from their beginning. */
-    void rewind(String topic) {
-        Map<TopicPartition, @Nullable Long> beginnings = new HashMap<>();
-        read().keySet().stream()
-                .filter(partition -> partition.topic().equals(topic))
-                .forEach(partition -> beginnings.put(partition, config.startsAtBeginning() ? null : Long.valueOf(0)));
-        alter(beginnings);
+    void rewind(Handle handle, String topic) {
+        read(handle).forEach((partition, stored) -> {
+            if (partition.topic().equals(topic)) {
+                alter(handle, partition, stored, config.startsAtBeginning() ? null : Long.valueOf(0));
+            }
+        });
     }
 
     /** Sets offsets on request; null removes the partition's. */
     void alter(Map<TopicPartition, @Nullable Long> offsets) {
         database.transaction(handle -> {
             Map<TopicPartition, Stored> stored = read(handle);
-            offsets.forEach((partition, offset) -> {
-                handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
-                deleteWaiting(
-                        handle,
-                        partition,
-                        List.copyOf(
-                                stored.getOrDefault(partition, Stored.NOTHING).waiting()));
-                if (offset != null) {
-                    insert(handle, partition, Mark.at(offset));
-                }
-            });
+            offsets.forEach((partition, offset) ->
+                    alter(handle, partition, stored.getOrDefault(partition, Stored.NOTHING), offset));
         });
+    }
+
+    private void alter(Handle handle, TopicPartition partition, Stored stored, @Nullable Long offset) {
+        handle.execute(dialect.delete(table, key()), connector, partition.topic(), partition.partition());
+        deleteWaiting(handle, partition, List.copyOf(stored.waiting()));
+        if (offset != null) {
+            insert(handle, partition, Mark.at(offset));
+        }
     }
 
     private void insert(Handle handle, TopicPartition partition, Mark to) {

@@ -5,16 +5,23 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the tables that have lost all their rows while the sink was stopped. */
+/**
+ * Finds the tables that have lost all their rows while the sink was stopped.
+ *
+ * <p>Each task looks before it writes, since its new rows would hide the loss from the others. The first task changes the table's note and
+ * rewinds all partitions in one transaction. So no task waits for another, and no second rewind repeats rows.
+ */
 public final class EmptiedTables {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmptiedTables.class);
@@ -34,31 +41,24 @@ public final class EmptiedTables {
      * Warns of each such table of these topics. A table without a key may be a queue that its reader empties, and is not filled again.
      *
      * @param isContinued whether the sink goes on behind records of a topic; else they all come anyway
-     * @param rewrite has a topic written from its beginning
+     * @param rewrite has a topic written from its beginning, in a transaction
      */
-    public void find(Set<String> topics, Predicate<String> isContinued, Consumer<String> rewrite) {
+    public void find(Set<String> topics, Predicate<String> isContinued, BiConsumer<Handle, String> rewrite) {
+        notes.reload();
         Map<String, List<TableNote>> byTopic = notesOf(topics)
                 .collect(Collectors.groupingBy(note -> note.origin().topic()));
         byTopic.forEach((topic, all) -> all.stream().filter(TableNote::filled).forEach(note -> {
             Catalog.Table table = statements.find(note.name());
-            if (hasRows(table)) {
+            if (table != null && statements.hasRows(table.name())) {
                 return;
             }
-            if (isContinued.test(topic)) {
-                report(note, table, all.size() == 1 ? rewrite : null);
+            boolean lacksRows = isContinued.test(topic);
+            boolean rewrites = lacksRows && all.size() == 1 && (table == null || hasKey(table));
+            Consumer<Handle> rewind = rewrites ? handle -> rewrite.accept(handle, topic) : handle -> {};
+            if (notes.replace(note, emptied(note, table), rewind) && lacksRows) {
+                report(note, table == null ? "dropped" : "emptied", rewrites);
             }
-            boolean isKnown = note.made() != null && (!note.made().id().isEmpty() || hasOnly(note.made(), table));
-            notes.put(
-                    isKnown
-                            ? note.with(false, note.pending())
-                            : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null));
         }));
-    }
-
-    /** Returns whether these topics have such a table that no task has {@link #find found} yet. */
-    public boolean areUnnoticed(Set<String> topics) {
-        notes.reload();
-        return notesOf(topics).anyMatch(note -> note.filled() && !hasRows(statements.find(note.name())));
     }
 
     private Stream<TableNote> notesOf(Set<String> topics) {
@@ -69,8 +69,15 @@ public final class EmptiedTables {
                                 .equals(setting.apply(note.origin().topic())));
     }
 
-    private boolean hasRows(Catalog.@Nullable Table table) {
-        return table != null && statements.hasRows(table.name());
+    private boolean hasKey(Catalog.Table table) {
+        return new KeyIndexes(statements.database(), statements.engine().dialect()).hasKey(table);
+    }
+
+    private static TableNote emptied(TableNote note, Catalog.@Nullable Table table) {
+        boolean isKnown = note.made() != null && (!note.made().id().isEmpty() || hasOnly(note.made(), table));
+        return isKnown
+                ? note.with(false, note.pending())
+                : new TableNote(note.origin(), note.table(), note.prepared(), false, null, null, null);
     }
 
     /** Without an id, only its columns tell an emptied table from another that the user has made in its place. */
@@ -83,16 +90,8 @@ public final class EmptiedTables {
                 });
     }
 
-    /** @param rewrite null if the topic has other tables too */
-    private void report(TableNote note, Catalog.@Nullable Table table, @Nullable Consumer<String> rewrite) {
-        String cause = table == null ? "dropped" : "emptied";
-        if (rewrite != null
-                && (table == null
-                        || new KeyIndexes(
-                                        statements.database(),
-                                        statements.engine().dialect())
-                                .hasKey(table))) {
-            rewrite.accept(note.origin().topic());
+    private static void report(TableNote note, String cause, boolean rewrites) {
+        if (rewrites) {
             LOG.warn(
                     "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
                     note.name(),

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
@@ -90,17 +92,21 @@ public final class TableNotes {
     TableNote of(TableName wanted) {
         String name = wanted.toString();
         if (store != null && !own.containsKey(name)) {
-            String query = dialect.select(
-                    store.table(),
-                    store.columns().subList(4, 5),
-                    store.columns().subList(0, 3));
-            database.call(handle -> handle.select(query, owner, key(name), NO_PARTITION)
-                            .mapTo(String.class)
-                            .findFirst())
-                    .flatMap(TableNotes::parse)
-                    .ifPresent(note -> own.put(name, note));
+            database.call(handle -> read(handle, store, name)).ifPresent(note -> own.put(name, note));
         }
         return own.get(name);
+    }
+
+    private Optional<TableNote> read(Handle handle, Store store, String name) {
+        List<String> columns = store.columns();
+        return handle.select(
+                        dialect.select(store.table(), columns.subList(4, 5), columns.subList(0, 3)),
+                        owner,
+                        key(name),
+                        NO_PARTITION)
+                .mapTo(String.class)
+                .findFirst()
+                .flatMap(TableNotes::parse);
     }
 
     List<TableNote> own() {
@@ -129,6 +135,36 @@ public final class TableNotes {
             }
         }
         own.put(note.origin().name(), note);
+    }
+
+    /**
+     * Replaces a note and does other work in one transaction, unless another task has changed the note. Returns whether it has done so.
+     */
+    boolean replace(TableNote old, TableNote note, Consumer<Handle> work) {
+        if (store == null) {
+            database.transaction(work::accept);
+            put(note);
+            return true;
+        }
+        String name = old.origin().name();
+        List<String> columns = store.columns();
+        var isReplaced = new AtomicBoolean();
+        database.transaction(handle -> {
+            // This update changes nothing. It locks the row, as SELECT FOR UPDATE does in some databases.
+            handle.execute(
+                    dialect.update(store.table(), columns.subList(0, 3), columns.subList(3, 4)),
+                    0L,
+                    owner,
+                    key(name),
+                    NO_PARTITION);
+            isReplaced.set(read(handle, store, name).equals(Optional.of(old)));
+            if (isReplaced.get()) {
+                write(handle, store, note);
+                work.accept(handle);
+            }
+        });
+        reload();
+        return isReplaced.get();
     }
 
     private void write(Handle handle, Store store, TableNote note) {
