@@ -100,6 +100,7 @@ public final class RowReader {
             if (scanner.linesBefore() > scanner.line()) {
                 enter(); // A malformed row ends with its first line.
             }
+            scanner.skipPlainRows(isWanted);
         }
         return false;
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class RowScanner {
     private final int rowBytesMax;
     private final boolean countsUtf16;
     private final PlainCells cells;
+    private final LineSearch lines;
     /** Bytes that can be more than a character of a cell, outside and inside quotes. */
     private final boolean[] endsPlainRun;
 
@@ -88,6 +90,7 @@ final class RowScanner {
             PlainCells cells) {
         this.channel = channel;
         this.cells = cells;
+        this.lines = new LineSearch(dialect);
         this.separator = dialect.separator();
         this.quote = dialect.protectingQuote();
         this.escape = dialect.escape();
@@ -165,6 +168,18 @@ final class RowScanner {
             if (!isBlankRow()) {
                 return true;
             }
+        }
+    }
+
+    /** Passes over unwanted rows without a look at their cells, as long as their ends are evident. */
+    void skipPlainRows(LongPredicate isWanted) {
+        while (!skipping && !isWanted.test(offsetOf(next))) {
+            int after = lines.afterPlainLine(buffer, next, limit);
+            if (after == LineSearch.NOT_FOUND) {
+                return;
+            }
+            next = after;
+            linesBefore++;
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -80,6 +81,45 @@ class RowReaderPropertyTest {
                 assertThat(cells.texts()).isEqualTo(commons.parse(reader.row().text()));
             }
         }
+    }
+
+    @Provide
+    Arbitrary<String> mostlyPlainLines() {
+        return Arbitraries.of("a,b\n", "longer,é line\n", "c\r\n", "\n", "\r", "0123456", ",", "\"", "\\", "\u000b")
+                .list()
+                .ofMaxSize(60)
+                .map(parts -> String.join("", parts));
+    }
+
+    @Property(seed = "1", tries = 1000)
+    void finds_the_same_rows_and_lines_in_some_ranges_as_in_the_whole_text(
+            @ForAll("mostlyPlainLines") String text,
+            @ForAll boolean escapes,
+            @ForAll boolean isUtf16,
+            @ForAll @IntRange(min = 10, max = 100) int rowBytesMax,
+            @ForAll @IntRange(min = 1, max = 99) int rangeBytes)
+            throws IOException {
+        var dialect = new CsvDialect(
+                ',',
+                '"',
+                escapes ? '\\' : CsvDialect.NONE,
+                isUtf16 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8,
+                CsvDialect.NullIndicator.NEITHER);
+        byte[] bytes = text.getBytes(dialect.charset());
+        var whole = new RowReader(new Chunks(bytes, 64), dialect, 64, rowBytesMax, 0, 0);
+        var ranges = new RowReader(new Chunks(bytes, 64), dialect, 64, rowBytesMax, 0, 0);
+        LongPredicate isWanted = offset -> offset / rangeBytes % 3 == 1;
+
+        for (Row row : Chunks.rest(whole)) {
+            if (isWanted.test(row.offset())) {
+                assertThat(ranges.advance(true, isWanted)).isTrue();
+                assertThat(described(ranges.row())).isEqualTo(described(row));
+            }
+        }
+
+        assertThat(ranges.advance(true, isWanted)).isFalse();
+        assertThat(ranges.offset()).isEqualTo(whole.offset());
+        assertThat(ranges.linesBefore()).isEqualTo(whole.linesBefore());
     }
 
     @Property(seed = "1", tries = 1000)
