@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the polls of a source with a backlog share a transaction. Each poll stays atomic. A poll that is empty or had to wait
  * ends the transaction, so a trickle is committed poll by poll. An alarm ends it if a poll blocks.
+ *
+ * <p>The clock can't tell a poll that waits for records from one that waits for a core, and each needless transaction makes the cores scarcer.
+ * So a task that declares its unread records has a backlog at any pace, and the size of its transactions counts beside their age.
  *
  * <p>Only for tasks without commit methods: others may wait for those calls, or take them as a word on all that they have
  * polled. Task's thread only, except {@link #abandon} and the reader of offsets.
@@ -26,6 +30,11 @@ public final class GroupedPolls implements SourceDelivery {
     /** A transaction of this age takes no further poll. */
     static final long TRANSACTION_MS_MAX = 200;
 
+    /** With a declared backlog, a transaction of fewer records takes polls until {@link #SMALL_TRANSACTION_MS_MAX}. */
+    static final int SMALL_TRANSACTION_RECORDS = 20_000;
+
+    static final long SMALL_TRANSACTION_MS_MAX = 1_000;
+
     /** A poll that is under way at two alarms in a row counts as blocked. */
     static final long ALARM_MS_MIN = 20;
 
@@ -37,9 +46,11 @@ public final class GroupedPolls implements SourceDelivery {
     private final ExactlyOnceDelivery delivery;
     private final TaskClock clock;
     private final Alarm alarm;
+    private final LongSupplier remaining;
 
     private long quickRecords;
     private boolean hasBacklog;
+    private boolean declaresBacklog;
     private long transactionStartMs;
     private long batches;
     private boolean alarmSet;
@@ -49,11 +60,16 @@ public final class GroupedPolls implements SourceDelivery {
 
     private volatile @Nullable RuntimeException failure;
 
-    /** Wraps a delivery whose boundary is {@link TransactionBoundary.Poll}. */
-    public GroupedPolls(ExactlyOnceDelivery delivery, TaskClock clock, Alarm alarm) {
+    /**
+     * Wraps a delivery whose boundary is {@link TransactionBoundary.Poll}.
+     *
+     * @param remaining the task's estimate of its unread records; negative without one
+     */
+    public GroupedPolls(ExactlyOnceDelivery delivery, TaskClock clock, Alarm alarm, LongSupplier remaining) {
         this.delivery = delivery;
         this.clock = clock;
         this.alarm = alarm;
+        this.remaining = remaining;
     }
 
     @Override
@@ -70,7 +86,8 @@ public final class GroupedPolls implements SourceDelivery {
         }
         held = false;
         batches++;
-        boolean quick = (nowMs - pollStartMs) * RECORDS_PER_MS_MIN <= records;
+        declaresBacklog = remaining.getAsLong() >= BACKLOG_RECORDS_MIN;
+        boolean quick = declaresBacklog || (nowMs - pollStartMs) * RECORDS_PER_MS_MIN <= records;
         hasBacklog = quick && quickRecords >= BACKLOG_RECORDS_MIN;
         quickRecords = quick ? quickRecords + records : 0;
     }
@@ -94,7 +111,7 @@ public final class GroupedPolls implements SourceDelivery {
     public synchronized void batchEnded(long nowMs) {
         throwIfFailed();
         long ageMs = clock.nowMs() - transactionStartMs;
-        boolean hold = hasBacklog && ageMs >= 0 && ageMs < TRANSACTION_MS_MAX;
+        boolean hold = hasBacklog && ageMs >= 0 && ageMs < ageMsMax();
         hasBacklog = false;
         held = false;
         if (hold) {
@@ -106,11 +123,19 @@ public final class GroupedPolls implements SourceDelivery {
         }
     }
 
+    private long ageMsMax() {
+        return declaresBacklog && delivery.uncommitted() < SMALL_TRANSACTION_RECORDS
+                ? SMALL_TRANSACTION_MS_MAX
+                : TRANSACTION_MS_MAX;
+    }
+
     private void maybeSetAlarm() {
         if (!alarmSet) {
             alarmSet = true;
             long batchesBefore = batches;
-            long delayMs = Math.max(ALARM_MS_MIN, Math.min(quickRecords / RECORDS_PER_ALARM_MS, ALARM_MS_MAX));
+            long delayMs = declaresBacklog
+                    ? SMALL_TRANSACTION_MS_MAX / 2
+                    : Math.max(ALARM_MS_MIN, Math.min(quickRecords / RECORDS_PER_ALARM_MS, ALARM_MS_MAX));
             alarm.after(delayMs, () -> onAlarm(batchesBefore));
         }
     }

@@ -139,7 +139,8 @@ record SourceFactory(
             delivery = transactions;
             if (boundary instanceof TransactionBoundary.Poll
                     && !settings.hooks().areUsed()) {
-                var grouped = new GroupedPolls(transactions, thread, new TaskAlarm(owner.task()));
+                var grouped = new GroupedPolls(
+                        transactions, thread, new TaskAlarm(owner.task()), thread.counters()::remaining);
                 delivery = grouped;
                 reader = grouped.committingBefore(offsets);
             }

@@ -36,6 +36,7 @@ class GroupedPollsTest {
 
     private Supplier<List<SourceRecord>> nextPoll;
     private long alarmMs;
+    private long remaining = -1;
     private GroupedPolls grouped;
     private WorkerSourceTask workerTask;
 
@@ -91,7 +92,8 @@ class GroupedPollsTest {
                 (delayMs, work) -> {
                     alarmMs = delayMs;
                     alarms.add(work);
-                });
+                },
+                () -> remaining);
         grouped.prepare();
         workerTask = harness.workerTask(settings, grouped);
     }
@@ -154,6 +156,50 @@ class GroupedPollsTest {
         assertThat(new CommitHooks(new Source()).areUsed()).isFalse();
         assertThat(new CommitHooks(committing).areUsed()).isTrue();
         assertThat(new CommitHooks(new ScriptedSource()).areUsed()).isTrue();
+    }
+
+    @Nested
+    class with_a_declared_backlog {
+
+        @BeforeEach
+        void holdTwoSlowPolls() {
+            remaining = 1_000_000;
+            poll(1_000, 300);
+            poll(1_000, 300);
+            poll(1_000, 300);
+        }
+
+        @Test
+        void gives_a_small_transaction_more_time() {
+            assertThat(commits()).containsExactly(1_000);
+            assertThat(2 * alarmMs).isEqualTo(GroupedPolls.SMALL_TRANSACTION_MS_MAX);
+
+            poll(1_000, GroupedPolls.SMALL_TRANSACTION_MS_MAX - 300);
+
+            assertThat(commits()).containsExactly(1_000, 4_000);
+        }
+
+        @Test
+        void ends_a_large_transaction_at_the_usual_age() {
+            poll(GroupedPolls.SMALL_TRANSACTION_RECORDS, 1);
+
+            assertThat(commits()).containsExactly(1_000, 3_000 + GroupedPolls.SMALL_TRANSACTION_RECORDS);
+        }
+
+        @Test
+        void commits_the_last_records_at_once() {
+            remaining = 0;
+            poll(10, 1);
+
+            assertThat(commits()).containsExactly(1_000, 3_010);
+        }
+
+        @Test
+        void commits_after_an_empty_poll_though_the_estimate_is_wrong() {
+            poll(() -> null);
+
+            assertThat(commits()).containsExactly(1_000, 3_000);
+        }
     }
 
     @Nested
