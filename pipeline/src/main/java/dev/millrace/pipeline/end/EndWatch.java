@@ -66,7 +66,7 @@ public final class EndWatch {
     }
 
     /** A long commit looks like a standstill, so each would cause the next. */
-    private static boolean worksOffBacklog(JobFigures job) {
+    static boolean worksOffBacklog(JobFigures job) {
         return job.busy() && Objects.requireNonNullElse(job.lag(), 0L) > 0;
     }
 }
