@@ -56,7 +56,7 @@ public final class CopyTrimming implements RunStep {
         if (writesWholeFiles && readsAgain(parts) && begins && trimming == null) {
             note("");
         }
-        trimming = new Trimming(
+        trimming = Trimming.of(
                 worker, plan.graph(), writesWholeFiles && Files.exists(firstPass) ? () -> note("trimmed") : null);
     }
 
