@@ -49,7 +49,7 @@ class DocumentationTest {
     void the_guide_compiles_as_it_is_shown_and_its_tests_pass() throws Exception {
         var sources = new ArrayList<Path>();
         var tests = new ArrayList<String>();
-        for (String block : JavaBlocks.of("streams/guide.md")) {
+        for (String block : JavaBlocks.of("streams/examples.md")) {
             Matcher name = CLASS.matcher(block);
             assertThat(name.find()).as(block).isTrue();
             sources.add(Files.writeString(folder.resolve(name.group(1) + ".java"), block));
@@ -70,7 +70,7 @@ class DocumentationTest {
 
     @Test
     void the_first_job_has_at_most_twenty_lines() throws IOException {
-        assertThat(JavaBlocks.of("streams/guide.md").get(0).lines()).hasSizeLessThanOrEqualTo(20);
+        assertThat(JavaBlocks.of("streams/examples.md").get(0).lines()).hasSizeLessThanOrEqualTo(20);
     }
 
     @Test
