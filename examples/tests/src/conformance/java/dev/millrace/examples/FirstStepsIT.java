@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/pipelines/first-steps.md and docs/connect/plugins.md from the package. */
+/** Runs a first pipeline, a copy and a plugin's installation from the package. */
 @Tag("long")
 class FirstStepsIT {
 

@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 /**
  * Decides which log slices to copy into the response: small ones, while the budget lasts. Sending a file slice takes
  * more system calls than copying a few kilobytes. The client also reads a response in one piece at once, but would wake
- * up for each of three pieces (docs/adr/0010-small-fetches.md).
+ * up for each of three pieces.
  */
 final class SliceCopyBudget {
 
