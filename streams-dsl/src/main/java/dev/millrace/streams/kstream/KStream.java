@@ -65,6 +65,9 @@ public interface KStream<K, V> {
     /**
      * Replaces each value by the result of a call to a service. The mapper starts the call and must not block. Calls overlap, also those of one key;
      * results keep the order, timestamps and headers of their records. An offset is committed only after its result has gone downstream.
+     *
+     * <p>A commit waits for the open calls, and its thread processes no records meanwhile. A transaction timeout of your own has to include
+     * the timeout of the calls. The task's other inputs don't wait, so a table that is joined afterwards may be newer than the record.
      */
     default <VR> KStream<K, VR> mapAsync(ValueMapper<? super V, ? extends CompletionStage<? extends VR>> mapper) {
         return mapAsync(mapper, AsyncOptions.DEFAULT);
@@ -234,6 +237,9 @@ public interface KStream<K, V> {
     /**
      * Joins each record with the records of the other stream that have its key and lie in its window. A result has the later of the two timestamps.
      * Records with a null value are dropped and counted.
+     *
+     * <p>Each side stores its records for the length of the window plus the grace period. As in Kafka Streams, a partner at the far end of
+     * a one-sided window without grace can expire a millisecond early; the record that misses it is late.
      */
     default <VO, VR> WindowJoinedStream<K, V, VO, VR> join(
             KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
@@ -264,6 +270,10 @@ public interface KStream<K, V> {
     /**
      * Joins as {@link #join(KStream, ValueJoiner, JoinWindows)} does. For a record of this stream without a partner, the joiner receives null after the
      * window has closed.
+     *
+     * <p>As in Kafka Streams, that result waits for a record that is not out of order, and may come up to one window later. For prompt
+     * alerts, use an inner join with {@code onUnmatched}. A record that arrives after the end of its window without a partner has its
+     * result at once, also within the grace period.
      */
     default <VO, VR> WindowJoinedStream<K, V, VO, VR> leftJoin(
             KStream<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner, JoinWindows windows) {
@@ -323,6 +333,9 @@ public interface KStream<K, V> {
     /**
      * Drops each record whose key a forwarded record had, with a timestamp at most the given time away. Records without a key pass. The result is exact
      * for records that are at most that time behind event time; an older one passes if its original has expired.
+     *
+     * <p>A forwarded record expires when event time has moved on by more than twice the given time. A change of that time forgets all
+     * records.
      */
     default KStream<K, V> deduplicate(Duration within) {
         return deduplicate(within, Grouped.with(null, null));

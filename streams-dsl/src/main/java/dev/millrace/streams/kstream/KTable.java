@@ -77,7 +77,13 @@ public interface KTable<K, V> {
             @Nullable Named named,
             @Nullable Materialized<K, VR> materialized);
 
-    /** Joins the rows that have the same key in both tables. A change on either side updates the result. The result has a store only with {@link Materialized}. */
+    /**
+     * Joins the rows that have the same key in both tables. A change on either side updates the result. The result has a store only with
+     * {@link Materialized}.
+     *
+     * <p>A result has the later timestamp of its rows. A change that reaches both sides sends it twice. A closed window is no partner, so
+     * give windowed tables the same windows and grace, or keep their rows with {@code toStream().toTable()}.
+     */
     default <VO, VR> KTable<K, VR> join(KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
         return join(other, joiner, (Named) null, null);
     }
@@ -156,6 +162,9 @@ public interface KTable<K, V> {
      * counts.topN(10, (hashtag, count) -> hashtag.window(), Comparator.reverseOrder())
      * }</pre>
      *
+     * <p>Keys compare by their natural order, or else by their bytes. A ranking that is added or resized does not see the windows that have
+     * closed.
+     *
      * @param size the number of ranks, up to 100,000
      * @param groupBy returns the group of a row, or null to leave the row out
      * @param bestFirst orders the values; of two rows with equal values, the one with the lower key is better
@@ -186,6 +195,9 @@ public interface KTable<K, V> {
     /**
      * Joins each row with the row of the other table that it refers to. A change on either side updates the result, which has this table's keys. A row whose
      * foreign key is null has no partner.
+     *
+     * <p>The rows of a windowed table are kept after their windows close. A change of the other table reaches the rows in steps of 10,000,
+     * which may be in different transactions.
      */
     default <VR, KO, VO> KTable<K, VR> join(
             KTable<KO, VO> other,
@@ -341,7 +353,12 @@ public interface KTable<K, V> {
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> selector,
             Grouped<KR, VR> grouped);
 
-    /** Holds changes back: until their window closes, or for a span of event time. See {@link Suppressed}. */
+    /**
+     * Holds changes back: until their window closes, or for a span of event time. See {@link Suppressed}.
+     *
+     * <p>Its clock moves with the changes that reach it, so a filter before it may delay results. After a repartition topic, a change for a
+     * window that it has sent is dropped and counted. A bounded buffer has to hold the rows that wait for the slowest input partition.
+     */
     KTable<K, V> suppress(Suppressed<? super K> suppressed);
 
     /** Returns the changes of this table as a stream, with deletions as null values. */

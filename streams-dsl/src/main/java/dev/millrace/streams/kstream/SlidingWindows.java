@@ -6,6 +6,8 @@ import java.time.Duration;
  * Windows of a fixed size that follow the records of a key: one ends at each record, and one begins right after it if it has other records. Start
  * and end are both included. A window closes when the highest event time has passed its end by more than the grace period.
  *
+ * <p>A window starts from a copy of its neighbour, so a late record may be missing from windows that are created after it.
+ *
  * @param timeDifferenceMs the greatest distance of two records in one window
  */
 public record SlidingWindows(long timeDifferenceMs, long graceMs) {

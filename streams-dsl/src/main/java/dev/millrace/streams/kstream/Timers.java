@@ -14,6 +14,9 @@ public record Timers(
     /**
      * Returns timers that fire when the processor receives a record of any key with their time or a later one, just before it processes that
      * record. Behind several input partitions, the timers of other keys wait for the slowest of them. They also fire at the end of a finite input, and on idle input if the topology closes windows then.
+     *
+     * <p>If the records of one key come from several input partitions, a record can overtake earlier ones, and fire a timer that those
+     * would have moved. To avoid that, write the input with that key.
      */
     public static Timers onEventTime(String storeName) {
         return new Timers(storeName, false, null);

@@ -12,7 +12,12 @@ import java.util.function.Consumer;
  */
 public interface WindowJoinedStream<K, V, VO, VR> extends KStream<K, VR> {
 
-    /** Offers the left records that came after their own window, or that of a partner, had closed. They are still joined with the partners that are stored. */
+    /**
+     * Offers the left records that came after their own window, or that of a partner, had closed. They are still joined with the partners
+     * that are stored.
+     *
+     * <p>Such a partner may have been offered as unmatched already.
+     */
     WindowJoinedStream<K, V, VO, VR> onLate(Consumer<KStream<K, V>> late);
 
     /** Offers the late records of the other stream. */
@@ -20,6 +25,8 @@ public interface WindowJoinedStream<K, V, VO, VR> extends KStream<K, VR> {
 
     /**
      * Offers the left records of an inner join whose window has closed without a partner, and those without a key. Late records are not among them.
+     *
+     * <p>A record keeps its timestamp, but not its headers.
      *
      * @throws dev.millrace.streams.errors.TopologyException in a left or outer join, which has a result for such a record
      */

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records grouped by key and window. Records with a null key are dropped and counted. The highest event time that an aggregate has seen decides
  * which of its windows are closed.
+ *
+ * <p>Windows wait for the slowest input partition by the event time of the input, so set that at the source: records that a processor gives
+ * earlier timestamps are not waited for. A topic that the program writes and reads again is a new input, unless it is a repartition topic.
  */
 public interface WindowedKStream<K, V> {
 

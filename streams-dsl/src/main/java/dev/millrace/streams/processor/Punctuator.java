@@ -1,6 +1,10 @@
 package dev.millrace.streams.processor;
 
-/** Runs periodically, between records. It may use stores and forward records. */
+/**
+ * Runs periodically, between records. It may use stores and forward records.
+ *
+ * <p>A failed punctuator or timer counts as a failed record, without a dead letter. If the application continues, the timer is gone.
+ */
 @FunctionalInterface
 public interface Punctuator {
 

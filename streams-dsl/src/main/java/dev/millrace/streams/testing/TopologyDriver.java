@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As in the test driver of Kafka Streams, an automatic commit also follows each record of a repartition topic. A topology with only
  * the operators of the first release has one commit for all records that wait there.
+ *
+ * <p>The driver has no watermarks: each record moves the clocks at once.
  */
 public final class TopologyDriver implements AutoCloseable {
 
