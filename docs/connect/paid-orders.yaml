@@ -1,4 +1,4 @@
-# Transforms with their tests: bin/millrace test docs/connect/paid-orders.yaml
+# Transforms with their tests: millrace test docs/connect/paid-orders.yaml
 name: paid-orders
 finite: true
 
