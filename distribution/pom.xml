@@ -18,6 +18,7 @@
   </properties>
 
   <dependencies>
+    <!-- For the build only: Maven's assembly writes no hard links, and can't leave files out of a jar. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>

@@ -83,6 +83,7 @@
       <version>3.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- Gives those tests our driver. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>

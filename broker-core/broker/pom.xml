@@ -26,6 +26,7 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-coordinators</artifactId>
     </dependency>
+    <!-- Proven consensus and elections, and the records that let Kafka's nodes join a cluster. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-raft</artifactId>
@@ -71,6 +72,7 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-common</artifactId>
     </dependency>
+    <!-- For event loops and file regions. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>

@@ -30,10 +30,12 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
+    <!-- For transactions and statements. -->
     <dependency>
       <groupId>org.jdbi</groupId>
       <artifactId>jdbi3-core</artifactId>
     </dependency>
+    <!-- The plugin brings the common drivers, so that users need not look for one. -->
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>

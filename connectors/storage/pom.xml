@@ -38,6 +38,7 @@
       <artifactId>zstd-jni</artifactId>
       <version>${zstd.version}</version>
     </dependency>
+    <!-- For the chain of credentials, signatures and retries. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
@@ -49,6 +50,7 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Unlike the JDK's client, it can abort a request when a task stops. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>

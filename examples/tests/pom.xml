@@ -41,6 +41,7 @@
       <artifactId>millrace-cli</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Tells links and headings from code, as a renderer does. -->
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>

@@ -67,6 +67,7 @@
       <artifactId>millrace-connector-transforms</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Drives the system's Chromium, and downloads nothing. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>

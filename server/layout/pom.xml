@@ -19,6 +19,7 @@
   </properties>
 
   <dependencies>
+    <!-- Layered layout with few crossings (EPL 2.0). Maven Central has no jar of a browser's library for it. -->
     <dependency>
       <groupId>org.eclipse.elk</groupId>
       <artifactId>org.eclipse.elk.alg.layered</artifactId>

@@ -20,6 +20,7 @@
   </properties>
 
   <dependencies>
+    <!-- MIMA (EPL 2.0) assembles Maven Resolver, which has Maven's own rules for POMs, checksums and settings.xml. -->
     <dependency>
       <groupId>eu.maveniverse.maven.mima</groupId>
       <artifactId>context</artifactId>
