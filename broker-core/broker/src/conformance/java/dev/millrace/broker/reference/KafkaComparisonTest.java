@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.testing.GeneratedPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -143,11 +144,9 @@ class KafkaComparisonTest {
         assertThat(kafkaVersions).isNotNull();
         assertThat(millraceVersions).isNotNull();
         String rendered = page.render(KAFKA_VERSION, kafkaVersions, millraceVersions, KnownDifferences.UNSERVED);
-        if (RECORD || System.getProperty("millrace.page") != null) {
+        if (RECORD) {
             Files.writeString(PAGE, rendered);
         }
-        assertThat(Files.readString(PAGE))
-                .as("docs/compatibility.md; update it with -Dmillrace.page")
-                .isEqualTo(rendered);
+        GeneratedPage.assertUpToDate(PAGE, rendered);
     }
 }

@@ -40,11 +40,11 @@ public final class QuorumSeries {
         PeerTraffic traffic = raft.traffic();
         sink.counter(CHANNEL + "request_total", "Requests to other nodes of the quorum.")
                 .add(traffic.requests().sum());
-        sink.counter(CHANNEL + "outgoing_byte_total", "Bytes of these requests.")
+        sink.counter(CHANNEL + "outgoing_byte_total", "Bytes of requests to other nodes of the quorum.")
                 .add(traffic.bytesOut().sum());
         sink.counter(CHANNEL + "response_total", "Responses from other nodes of the quorum.")
                 .add(traffic.responses().sum());
-        sink.counter(CHANNEL + "incoming_byte_total", "Bytes of these responses.")
+        sink.counter(CHANNEL + "incoming_byte_total", "Bytes of responses from other nodes of the quorum.")
                 .add(traffic.bytesIn().sum());
     }
 }

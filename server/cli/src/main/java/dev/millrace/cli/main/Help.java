@@ -34,6 +34,16 @@ final class Help {
                         .get());
     }
 
+    static String usage(Command command) {
+        return ("millrace " + command.name() + " [OPTION]... " + command.arguments()).strip();
+    }
+
+    static String usage(Option option) {
+        return (option.getOpt() == null ? "" : "-" + option.getOpt() + ", ")
+                + "--" + option.getLongOpt()
+                + (option.hasArg() ? " " + option.getArgName() : "");
+    }
+
     /** Prints all commands on one screen. */
     void printOverview(List<Task> tasks) {
         out.println("Usage: millrace COMMAND [OPTION]... [ARGUMENT]...");
@@ -69,7 +79,7 @@ final class Help {
     }
 
     private void print(Command command) {
-        out.println(("Usage: millrace " + command.name() + " [OPTION]... " + command.arguments()).strip());
+        out.println("Usage: " + usage(command));
         print(0, command.description());
         printOptions(withHelp(command.options()));
     }
@@ -89,11 +99,7 @@ final class Help {
 
     private void printOptions(Options options) {
         for (Option option : options.getOptions()) {
-            printItem(
-                    (option.getOpt() == null ? "" : "-" + option.getOpt() + ", ")
-                            + "--" + option.getLongOpt()
-                            + (option.hasArg() ? " " + option.getArgName() : ""),
-                    option.getDescription());
+            printItem(usage(option), option.getDescription());
         }
     }
 

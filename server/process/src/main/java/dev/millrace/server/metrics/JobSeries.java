@@ -28,7 +28,7 @@ final class JobSeries {
                 .produced());
         instances.counters(
                 PREFIX + "dropped_records_total",
-                "Records that the job has dropped or set aside.",
+                "Records that the job has dropped or set aside: late, unmatched, invalid or failed.",
                 "cause",
                 task -> dropped(task.job()));
         instances.counter(

@@ -115,14 +115,16 @@ public final class WorkerSeries {
 
     /** Jobs are among them, so that one alert covers all parts. */
     private void reportTroubles() {
-        Family has =
-                sink.gauge("millrace_connector_trouble", "1 while its records don't get through, else 0.", "connector");
+        Family has = sink.gauge(
+                "millrace_connector_trouble",
+                "1 while the records of a source, sink or job don't get through, else 0.",
+                "connector");
         Set<String> connectors = new TreeSet<>(worker.restarts().keySet());
         connectors.addAll(worker.troubles().keySet());
         connectors.forEach(name -> has.add(worker.troubles().containsKey(name) ? 1 : 0, name));
         Family since = sink.gauge(
                 "millrace_connector_trouble_start_time_seconds",
-                "The start of its trouble, since 1970.",
+                "The time since which it is failed, retrying or stalled.",
                 "connector",
                 "state");
         worker.troubles().forEach((name, trouble) -> since.add(trouble.since() / 1000.0, name, text(trouble.state())));

@@ -46,7 +46,7 @@ final class Types {
 
     private Types() {}
 
-    private static List<String> names(ValueType kind) {
+    static List<String> names(ValueType kind) {
         return switch (kind) {
             case BOOLEAN -> List.of("boolean", "bool");
             case INT8 -> List.of("tinyint");

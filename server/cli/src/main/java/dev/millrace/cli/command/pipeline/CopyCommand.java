@@ -82,7 +82,9 @@ public final class CopyCommand implements Command {
                 .addOptions(DataOptions.choiceOptions("from", "FROM"))
                 .addOptions(DataOptions.choiceOptions("to", "TO"))
                 .addOption(Command.valued(
-                        "parallel", "N", "The number of tasks that read, and of those that write. Default: 1."))
+                        "parallel",
+                        "N",
+                        "The number of tasks that read, and of those that write; at most 64. Default: 1."))
                 .addOption(Command.flag("fresh", "Forget the earlier runs of this copy, and read all rows again."))
                 .addOptions(RunVerification.options())
                 .addOption(Command.valued("save", "FILE", "Also write the pipeline's file, without passwords."))

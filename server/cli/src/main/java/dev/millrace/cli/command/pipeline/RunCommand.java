@@ -97,7 +97,10 @@ public final class RunCommand implements Command {
                                 "NAME[,NAME...]",
                                 "Run only these connectors and jobs here; the others run elsewhere. May be given several times."))
                 .addOption(
-                        Command.valued("output", "FORMAT", "text or json: how the summary is printed. Default: text."));
+                        Command.valued(
+                                "output",
+                                "FORMAT",
+                                "text or json: how the summary is printed. JSON has parts, errors and verification. Default: text."));
     }
 
     @Override

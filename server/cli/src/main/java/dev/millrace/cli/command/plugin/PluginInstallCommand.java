@@ -51,10 +51,11 @@ public final class PluginInstallCommand extends ResultCommand {
                         "settings",
                         "FILE",
                         "Maven's settings, with mirrors, proxies and logins. Default: ~/.m2/settings.xml."))
-                .addOption(Command.valued(
-                        "to",
-                        "FOLDER",
-                        "The folder for the plugin's folder. Default: a folder that all commands search."))
+                .addOption(
+                        Command.valued(
+                                "to",
+                                "FOLDER",
+                                "The folder for the plugin's folder, as in connect.plugin.path. Default: a folder that all commands search."))
                 .addOptionGroup(new OptionGroup()
                         .addOption(Command.flag("replace", "Remove the artifact's other versions from that folder."))
                         .addOption(Command.flag(

@@ -47,23 +47,29 @@ public final class TailCommand implements Command {
     @Override
     public Options options() {
         Options options = new Options()
-                .addOptionGroup(new OptionGroup()
-                        .addOption(Command.valued(
-                                'n', "last", "COUNT", "Start with the last records that match. Default: " + LAST + "."))
-                        .addOption(Command.flag("from-beginning", "Start with the oldest record."))
-                        .addOption(
-                                Command.valued('o', "from-offset", "OFFSET", "Start at this offset in each partition."))
-                        .addOption(Command.valued(
-                                "from-time",
-                                "TIME",
-                                "Start at a time, such as 2026-03-01T12:00:00Z, or an age such as 15m.")))
+                .addOptionGroup(
+                        new OptionGroup()
+                                .addOption(Command.valued(
+                                        'n',
+                                        "last",
+                                        "COUNT",
+                                        "Start with the last records that match. Default: " + LAST + "."))
+                                .addOption(Command.flag("from-beginning", "Start with the oldest record."))
+                                .addOption(Command.valued(
+                                        'o', "from-offset", "OFFSET", "Start at this offset in each partition."))
+                                .addOption(
+                                        Command.valued(
+                                                "from-time",
+                                                "TIME",
+                                                "Start at a time, such as 2026-03-01T12:00:00Z, a local time or date, or an age such as 15m or 7d.")))
                 .addOption(Option.builder("f")
                         .longOpt("follow")
                         .desc("Go on with new records.")
                         .get())
                 .addOption(Command.valued("limit", "COUNT", "End after this many records."))
                 .addOption(Command.valued('p', "partition", "NUMBER", "Read only this partition."))
-                .addOption(Command.valued('k', "key", "KEY", "Only the records with this key."))
+                .addOption(Command.valued(
+                        'k', "key", "KEY", "Only the records with this key: as shown, or the value of its only field."))
                 .addOption(Command.valued(
                         "filter", "CEL", "Only the records for which this holds, such as 'value.amount > 100'."))
                 .addOption(Command.flag("uncommitted", "Also the records of open and aborted transactions."))
