@@ -114,7 +114,7 @@ final class Terminal implements AutoCloseable {
                         "bash",
                         "-c",
                         "exec " + line
-                                + (line.matches("bin/millrace (run (?!.*listeners=).*|server)") ? FREE_PORTS : ""))
+                                + (line.matches("(bin/)?millrace (run (?!.*listeners=).*|server)") ? FREE_PORTS : ""))
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
