@@ -33,8 +33,7 @@ final class GuideReader {
     private static final Pattern OBSERVER = Pattern.compile("millrace (describe|dlq list) .*|sqlite3 .*\"SELECT .*");
 
     /** Commands that show their progress on standard error. */
-    private static final Pattern OPERATION =
-            Pattern.compile("millrace ((verify|dlq replay|cluster) .*|.* --(yes|verify))");
+    private static final Pattern OPERATION = Pattern.compile("millrace ((verify|dlq replay) .*|.* --(yes|verify))");
 
     /** Commands with a table whose width depends on a path, a process id or an offset. */
     private static final Pattern VARYING_WIDTH = Pattern.compile("millrace (cluster|dlq list) .*");
@@ -129,13 +128,14 @@ final class GuideReader {
         return OPERATION.matcher(command).matches() ? line + " 2>>progress.log" : line;
     }
 
-    /** Returns an output without lines of progress, times, ports, process ids and the working folder. */
+    /** Returns an output without lines of progress, times, ports, process ids, the order of nodes and the working folder. */
     private String stable(String command, String output) throws IOException {
         String text = withoutIntermediateResults(output)
                 .replace(terminal.resolve("").toRealPath().toString(), FOLDER)
                 .replaceAll("(?m)^(waiting for .*|uploading .*|.* · .*)\n", "")
                 .replaceAll("\\b\\d+\\.\\d+ s\\b|\\b[\\d-]{10}T[\\d:.]+Z", "TIME")
                 .replaceAll("(127\\.0\\.0\\.1|localhost):\\d+( +\\d+\\b)?", "ADDRESS")
+                .replaceAll("node \\d is ready", "node N is ready")
                 .replaceAll("copy-\\p{XDigit}+", "COPY");
         return VARYING_WIDTH.matcher(command).matches() ? text.replaceAll("([ -])\\1+", "$1") : text;
     }
