@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentationTest {
 
     private static final Path ROOT = Path.of("..");
+    private static final Path STARTER = ROOT.resolve("server/cli/src/main/resources/dev/millrace/cli/starter/sql");
     private static final Pattern SHORT_FORM = Pattern.compile("(?m)^(sources|sinks):");
     private static final Pattern JAVA_LINK = Pattern.compile("]\\(([^:)]+\\.java)\\)");
     private static final Pattern CLASS = Pattern.compile("(?m)^public class (\\w+)");
@@ -52,6 +53,10 @@ class DocumentationTest {
     @MethodSource("pipelines")
     void a_pipeline_expands_into_connectors(Path page, String yaml, @TempDir Path folder) throws IOException {
         saveClasses(page, folder);
+        // The guide's pipelines begin with the files of millrace init.
+        for (String name : List.of("sales.sql", "tests.yaml")) {
+            Files.copy(STARTER.resolve(name + ".txt"), folder.resolve(name));
+        }
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), yaml);
         Declaration typed = new DeclarationReader(
                         List.of(ROOT.resolve("config/layouts")), Map.of(), Map.of("data.dir", folder.toString()))
