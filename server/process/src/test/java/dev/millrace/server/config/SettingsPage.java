@@ -25,9 +25,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes docs/settings.md from the definitions in the code. */
 final class SettingsPage {
 
-    /** Folders of the machine that writes the page. */
-    private static final Map<String, String> DEFAULTS_PER_MACHINE =
-            Map.of("state.dir", "`millrace-streams` in the system's folder for temporary files");
+    /** Defaults that depend on the machine, or that a server replaces. */
+    private static final Map<String, String> DEFAULTS_IN_WORDS = Map.of(
+            "state.dir",
+            "`millrace-streams` in the system's folder for temporary files",
+            WorkerConfig.EXACTLY_ONCE_SOURCE,
+            "`enabled`; with a file of Kafka Connect, `disabled`");
 
     private static final Map<String, String> IN_CLUSTER = Map.of(
             "listeners",
@@ -95,7 +98,7 @@ final class SettingsPage {
                         .thenComparing(key -> key.name))
                 .forEach(key -> row(
                         "`" + prefix + key.name + "`",
-                        DEFAULTS_PER_MACHINE.getOrDefault(
+                        DEFAULTS_IN_WORDS.getOrDefault(
                                 key.name, key.hasDefault() ? value(key.defaultValue) : "*required*"),
                         key.documentation));
     }
@@ -120,7 +123,8 @@ final class SettingsPage {
                 |---|---|---|
                 """);
         for (ConfigKey key : visible(KnownConfigs.broker().values())) {
-            if (!withoutEffect.contains(key.name())) {
+            if (!withoutEffect.contains(key.name())
+                    && !ServerConfig.definition().names().contains(key.name())) {
                 row(
                         "`" + key.name() + "`",
                         value(defaults.getOrDefault(key.name(), key.defaultValue())),
