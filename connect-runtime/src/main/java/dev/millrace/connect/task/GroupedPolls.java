@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the polls of a source with a backlog share a transaction. Each poll stays atomic. A poll that is empty or had to wait
  * ends the transaction, so a trickle is committed poll by poll. An alarm ends it if a poll blocks.
  *
- * <p>The clock can't tell a poll that waits for records from one that waits for a core, and each needless transaction makes the cores scarcer.
+ * <p>A slow poll may only have waited for a core, and each needless transaction costs more CPU.
  * So a task that declares its unread records has a backlog at any pace, and the size of its transactions counts beside their age.
  *
  * <p>Only for tasks without commit methods: others may wait for those calls, or take them as a word on all that they have

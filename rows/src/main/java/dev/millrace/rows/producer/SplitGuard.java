@@ -18,7 +18,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a producer has to flush, so that no batch has both a tiny record and one that may be too large for its topic.
+ * Decides when a producer has to flush, so that no batch has both a tiny record and a possibly oversized record.
  *
  * <p>Kafka's producer splits a refused batch into batches that have room for its largest record. It overestimates that record by a few
  * bytes, so a tiny neighbor stays with it. The splits go on until the stack overflows, and no callback comes.
