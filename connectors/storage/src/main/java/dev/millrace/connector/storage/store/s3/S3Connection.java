@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -63,7 +62,7 @@ public final class S3Connection implements AutoCloseable {
             throw S3Failures.ofStore(subject, e);
         } catch (SdkException | UncheckedIOException e) {
             throw S3Failures.ofClient(subject, e, hasSucceeded || isClosed);
-        } catch (IllegalStateException | RejectedExecutionException e) {
+        } catch (RuntimeException e) {
             if (isClosed) {
                 throw new UnavailableException("stopped during a request for " + subject, e);
             }
@@ -83,11 +82,12 @@ public final class S3Connection implements AutoCloseable {
 
     private S3Client newClient() {
         Duration timeout = Duration.ofMillis(settings.number(S3Settings.TIMEOUT_MS));
+        Apache5HttpClient.Builder http = Apache5HttpClient.builder()
+                .connectionTimeout(timeout)
+                .socketTimeout(timeout)
+                .expectContinueEnabled(false);
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(Apache5HttpClient.builder()
-                        .connectionTimeout(timeout)
-                        .socketTimeout(timeout)
-                        .expectContinueEnabled(false))
+                .httpClientBuilder(defaults -> new AbortingHttpClient(http.buildWithDefaults(defaults)))
                 .overrideConfiguration(client -> client.retryStrategy(retries())
                         .addExecutionInterceptor(new WholeAnswers())
                         .apiCallAttemptTimeout(timeout.multipliedBy(TIMEOUTS_PER_REQUEST)))
