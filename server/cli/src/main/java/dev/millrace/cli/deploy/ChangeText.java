@@ -47,6 +47,11 @@ public final class ChangeText {
                 lines.addAll(ofJob.get());
             } else if (Objects.equals(setting.before(), setting.after())) {
                 lines.add("  ~ " + setting.name() + ": the secret changes");
+            } else if (setting.before() != null && setting.after() != null && hasLines(setting.before())) {
+                lines.add("  ~ " + setting.name() + ":");
+                lines.addAll(changedLines(
+                        setting.before().lines().toList(),
+                        setting.after().lines().toList()));
             } else {
                 lines.addAll(setting("  - ", setting.name(), setting.before()));
                 lines.addAll(setting("  + ", setting.name(), setting.after()));
@@ -55,12 +60,36 @@ public final class ChangeText {
         return lines;
     }
 
+    /** Returns the lines from the first that differs to the last, with an equal one on each side. */
+    private static List<String> changedLines(List<String> before, List<String> after) {
+        int shorter = Math.min(before.size(), after.size());
+        int head = 0;
+        while (head < shorter && before.get(head).equals(after.get(head))) {
+            head++;
+        }
+        int tail = 0;
+        while (head + tail < shorter
+                && before.get(before.size() - 1 - tail).equals(after.get(after.size() - 1 - tail))) {
+            tail++;
+        }
+        List<String> lines = new ArrayList<>();
+        before.subList(Math.max(0, head - 1), head).forEach(line -> lines.add("        " + line));
+        before.subList(head, before.size() - tail).forEach(line -> lines.add("  -     " + line));
+        after.subList(head, after.size() - tail).forEach(line -> lines.add("  +     " + line));
+        after.stream().skip(after.size() - tail).limit(1).forEach(line -> lines.add("        " + line));
+        return lines;
+    }
+
+    private static boolean hasLines(String value) {
+        return value.strip().contains("\n");
+    }
+
     /** Formats a setting. A value with several lines is indented, and one with blanks at an end is quoted. */
     public static List<String> setting(String prefix, String name, @Nullable String value) {
         if (value == null) {
             return List.of();
         }
-        if (value.strip().contains("\n")) {
+        if (hasLines(value)) {
             return Stream.concat(Stream.of(prefix + name + ":"), value.lines().map(line -> prefix + "    " + line))
                     .toList();
         }
