@@ -121,7 +121,9 @@ class RequestCostTest {
     void refuses_fewer_equal_names_where_a_table_of_Kafka_holds_them() {
         var join = new JoinGroupRequestData().setProtocols(new JoinGroupRequestProtocolCollection(2_000));
         IntStream.range(0, 2_000)
-                .forEach(index -> join.protocols().add(new JoinGroupRequestProtocol().setName("range")));
+                .forEach(index -> join.protocols().add(new JoinGroupRequestProtocol().setName("p" + index)));
+        // Renamed in the table, since adding equal names to it takes half a minute.
+        join.protocols().forEach(protocol -> protocol.setName("range"));
 
         assertRefused(join, 9, "equal or collide");
         assertThat(cost(new DescribeGroupsRequestData().setGroups(Collections.nCopies(2_000, "g")), 5))
