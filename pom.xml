@@ -110,7 +110,6 @@
     </junit.parameters>
     <!-- Compiled into the tests of every module. A module of its own could not be a dependency of its parent. -->
     <testing.directory>${maven.multiModuleProjectDirectory}/src/testing</testing.directory>
-    <spotless.goal>apply</spotless.goal>
   </properties>
 
   <dependencyManagement>
@@ -837,15 +836,6 @@
                 </palantirJavaFormat>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>${spotless.goal}</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -865,6 +855,38 @@
                       <version>[3.8,)</version>
                     </requireMavenVersion>
                   </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A build formats the files that differ from the last commit: all others would take a minute. spotless:apply takes all. -->
+    <profile>
+      <id>formatted</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git/HEAD</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>apply</goal>
+                </goals>
+                <configuration>
+                  <ratchetFrom>HEAD</ratchetFrom>
                 </configuration>
               </execution>
             </executions>
