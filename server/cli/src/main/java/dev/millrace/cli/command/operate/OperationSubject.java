@@ -111,13 +111,16 @@ public final class OperationSubject {
         if (!isFolder || !RunData.exists(runOptions(invocation, name))) {
             return false;
         }
-        if (request.action() != Action.VERIFY
-                || RestCommand.namedUrl(invocation).isPresent()) {
+        if (request.action() != Action.VERIFY) {
             throw new UsageException(name + " is a folder that has been run, and may be a deployed pipeline too: write "
                     + ShellText.quote("./" + name) + " for the run, or add --url for the pipeline");
         }
-        invocation.progress("note: this verifies the run of ./" + name + "; for a deployed pipeline, add --url");
-        return true;
+        boolean isDeployed = RestCommand.namedUrl(invocation).isPresent();
+        invocation.progress(
+                isDeployed
+                        ? "note: this verifies the deployed pipeline; for the run, write ./" + name
+                        : "note: this verifies the run of ./" + name + "; for a deployed pipeline, add --url");
+        return !isDeployed;
     }
 
     /** Other commands take such a name for the connector, which may be a part of another pipeline. */
