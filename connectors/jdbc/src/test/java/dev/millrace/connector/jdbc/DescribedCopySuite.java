@@ -173,7 +173,7 @@ abstract class DescribedCopySuite {
 
         assertThat(rows("select id from customers where email = 'a@example.org' order by id"))
                 .containsExactly("1", "3");
-        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("later rows may break it"));
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("that later rows may break"));
     }
 
     @Test

@@ -136,8 +136,9 @@ final class Restarts {
         if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
             LOG.warn(
-                    "Topic {}, and any other that was deleted and created again, as by --fresh, is written from its"
-                            + " beginning over the rows of the old one; millrace verify finds the rows that the new topic lacks.",
+                    "The target has rows of an earlier run or server, or of before the topic {} was created again. Such topics"
+                            + " are written from their beginning, so rows that the source has lost meanwhile stay:"
+                            + " millrace verify finds them, and --repair removes them.",
                     stale.partition().topic());
         }
     }

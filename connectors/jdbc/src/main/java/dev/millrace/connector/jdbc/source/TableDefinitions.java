@@ -175,7 +175,7 @@ final class TableDefinitions {
         if (!type.isDomain() || !checked.lookingAt()) {
             return type;
         }
-        omissions.add("since later rows may break it, constraint", "of " + type.name());
+        omissions.add("constraints that later rows may break:", "of " + type.name());
         return new ColumnDefinition.UserType(true, type.schema(), type.name(), checked.group(1));
     }
 
@@ -184,7 +184,7 @@ final class TableDefinitions {
         Constraint.Kind kind = constraint.kind();
         String name = constraint.name().isEmpty() ? "of " + name(table) : constraint.name();
         if (kind != Constraint.Kind.PRIMARY_KEY && kind.refusesRows() && sendsChanges()) {
-            omissions.add("since later rows may break it, constraint", name);
+            omissions.add("constraints that later rows may break:", name);
             boolean isUnique = kind == Constraint.Kind.UNIQUE_KEY || kind == Constraint.Kind.UNIQUE_INDEX;
             return isUnique && !constraint.columns().isEmpty()
                     ? new Constraint(Constraint.Kind.INDEX, constraint.name(), constraint.columns(), "", null)

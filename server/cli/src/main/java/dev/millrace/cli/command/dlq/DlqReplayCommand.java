@@ -50,6 +50,9 @@ public final class DlqReplayCommand extends RestCommand {
                 client.send(
                         "POST", RestClient.path("connectors", arguments.get(0), "dead-letters", "replay"), selection),
                 DeadLetter.Replay.class);
+        if (replay.replayed() > 0) {
+            invocation.progress("note: the letters are on their way; millrace dlq list shows any that fail again");
+        }
         List<String> lines = new ArrayList<>();
         replay.errors().forEach((id, error) -> lines.add(id + ": " + error));
         lines.add(replay.replayed() + " replayed"

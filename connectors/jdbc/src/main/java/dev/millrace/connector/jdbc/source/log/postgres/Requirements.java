@@ -14,7 +14,7 @@ final class Requirements {
     private static final Logger LOG = LoggerFactory.getLogger(Requirements.class);
     private static final int VERSION_MIN = 13;
     private static final String WITH_RESTART =
-            "as an administrator, and with a restart of the server afterwards, run: ";
+            "as an administrator, one by one, and with a restart of the server afterwards, run: ";
 
     private Requirements() {}
 
