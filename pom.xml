@@ -52,6 +52,7 @@
     <undertow.version>2.3.24.Final</undertow.version>
     <avro.version>1.12.2</avro.version>
     <commons-cli.version>1.11.0</commons-cli.version>
+    <commonmark.version>0.27.0</commonmark.version>
     <micrometer.version>1.17.2</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
@@ -266,6 +267,11 @@
       <dependency>
         <groupId>dev.millrace</groupId>
         <artifactId>millrace-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.millrace</groupId>
+        <artifactId>millrace-manual</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

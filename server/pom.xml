@@ -17,6 +17,7 @@
   <modules>
     <module>operations</module>
     <module>console</module>
+    <module>manual</module>
     <module>process</module>
     <module>cli</module>
     <module>layout</module>

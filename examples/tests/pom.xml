@@ -15,7 +15,6 @@
   <description>Tests only: the commands of the tutorial and the examples, run from the package; the manual's links.</description>
 
   <properties>
-    <commonmark.version>0.27.0</commonmark.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.source.skip>true</maven.source.skip>
     <!-- The build ends with this module, so the second core is free. -->

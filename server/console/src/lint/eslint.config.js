@@ -21,4 +21,6 @@ export default [
         { selector: 'TemplateElement[value.raw=/innerHTML/i]', message }],
     },
   },
+  // A browser loads no modules from a folder.
+  { files: ['dev/millrace/manual/*.js'], languageOptions: { sourceType: 'script' } },
 ];

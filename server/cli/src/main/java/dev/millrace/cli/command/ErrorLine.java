@@ -2,6 +2,7 @@ package dev.millrace.cli.command;
 
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.manual.Manual;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prints the error that ends a command as one line on standard error. Stack traces of errors that the user can't fix go to
- * the log.
+ * the log. On a terminal, a second line leads to the manual's section on the error.
  */
 public final class ErrorLine {
 
@@ -32,6 +33,11 @@ public final class ErrorLine {
                 ? mistakes.lines()
                 : List.of(oneLine(exception));
         lines.forEach(line -> err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(line))));
+        if (Boolean.getBoolean("millrace.terminal")) {
+            Manual.ofProcess()
+                    .placeOf(String.join("\n", lines))
+                    .ifPresent(place -> err.println("Read more: millrace docs " + place));
+        }
         err.flush();
     }
 

@@ -22,6 +22,7 @@ import dev.millrace.cli.command.dlq.DlqDiscardCommand;
 import dev.millrace.cli.command.dlq.DlqListCommand;
 import dev.millrace.cli.command.dlq.DlqReplayCommand;
 import dev.millrace.cli.command.dlq.DlqShowCommand;
+import dev.millrace.cli.command.docs.DocsCommand;
 import dev.millrace.cli.command.groups.GroupsCommand;
 import dev.millrace.cli.command.groups.GroupsDeleteCommand;
 import dev.millrace.cli.command.groups.GroupsDescribeCommand;
@@ -213,7 +214,8 @@ final class Commands {
                         new AclsCommand(),
                         new AclsAddCommand(AclPermissionType.ALLOW),
                         new AclsAddCommand(AclPermissionType.DENY),
-                        new AclsRevokeCommand()));
+                        new AclsRevokeCommand()),
+                Task.of("Learn", "read and search the manual", new DocsCommand()));
     }
 
     static CommandTree tree() {

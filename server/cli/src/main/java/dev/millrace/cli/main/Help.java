@@ -48,7 +48,6 @@ final class Help {
     void printOverview(List<Task> tasks) {
         out.println("Usage: millrace COMMAND [OPTION]... [ARGUMENT]...");
         out.println("Data pipelines on a log: a Kafka-compatible broker, Connect and streams in one.");
-        out.println();
         String section = "";
         for (Task task : tasks) {
             if (!task.commands().isEmpty()) {

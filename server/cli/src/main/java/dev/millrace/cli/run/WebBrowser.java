@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Opens an address in the user's browser. Java's Desktop class would load a window toolkit. */
-final class WebBrowser {
+public final class WebBrowser {
 
     /** Starts a program outside the terminal's process group, so that Ctrl-C does not close the browser. */
     private static final Path SETSID = Path.of("/usr/bin/setsid");
@@ -19,8 +20,9 @@ final class WebBrowser {
      * Starts the program in {@code BROWSER}, or else the system's, without waiting for it.
      *
      * @param onFailure runs on any thread if the program is missing or fails
+     * @return completes when the program has ended
      */
-    static void open(String url, Runnable onFailure) {
+    public static CompletableFuture<Void> open(String url, Runnable onFailure) {
         List<String> command = new ArrayList<>(Files.isExecutable(SETSID) ? List.of(SETSID.toString()) : List.of());
         String chosen = System.getenv().getOrDefault("BROWSER", "");
         command.add(!chosen.isBlank() ? chosen : System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open");
@@ -31,13 +33,14 @@ final class WebBrowser {
                     .redirectError(Redirect.DISCARD)
                     .start();
             opener.getOutputStream().close();
-            opener.onExit().thenAccept(ended -> {
+            return opener.onExit().thenAccept(ended -> {
                 if (ended.exitValue() != 0) {
                     onFailure.run();
                 }
             });
         } catch (IOException e) {
             onFailure.run();
+            return CompletableFuture.completedFuture(null);
         }
     }
 }

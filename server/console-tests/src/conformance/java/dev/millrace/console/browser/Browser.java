@@ -114,7 +114,8 @@ final class Browser implements AutoCloseable {
     }
 
     private boolean isInConsole() {
-        return String.valueOf(driver.getCurrentUrl()).startsWith(url);
+        String current = String.valueOf(driver.getCurrentUrl());
+        return current.startsWith(url) && !current.startsWith(url + "help/");
     }
 
     /** Returns the address from its {@code #} on. */

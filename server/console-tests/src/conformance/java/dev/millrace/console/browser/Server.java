@@ -77,11 +77,10 @@ final class Server implements AutoCloseable {
                                 "log.dirs=" + this.folder.resolve("data")),
                         Stream.of(settings))
                 .flatMap(setting -> Stream.of("--override", setting));
-        process = new ChildProcess(
-                log(),
-                ChildProcess.java(
-                        Main.class,
-                        Stream.concat(Stream.of("server"), overrides).toArray(String[]::new)));
+        List<String> command = new ArrayList<>(ChildProcess.java(
+                Main.class, Stream.concat(Stream.of("server"), overrides).toArray(String[]::new)));
+        command.add(1, "-Dmillrace.home=" + Path.of("../..").toAbsolutePath()); // It has the manual.
+        process = new ChildProcess(log(), command);
         try {
             addresses = await("the ready line in " + log())
                     .failFast(() -> assertThat(Files.readString(log())).doesNotContainPattern("(?m)^millrace: "))

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32;
 
 /** Reads the page's own files and those of its libraries from the class path, and keeps them. Thread-safe. */
 public final class WebFiles {
@@ -23,13 +21,7 @@ public final class WebFiles {
     private static final String FOLDER = "dev/millrace/console/web/";
 
     /** Leaves out other folders, and the classes of this package. */
-    private static final Pattern PATH = Pattern.compile("[\\w-][\\w/-]*\\.(?<extension>html|js|css|svg)");
-
-    private static final Map<String, String> MEDIA_TYPES = Map.of(
-            "html", "text/html; charset=utf-8",
-            "js", "text/javascript; charset=utf-8",
-            "css", "text/css; charset=utf-8",
-            "svg", "image/svg+xml");
+    private static final Pattern PATH = Pattern.compile("[\\w-][\\w/-]*\\.(html|js|css|svg)");
 
     private static final Library PREACT = new Library("org.webjars.npm/preact", "webjars/preact");
     private static final Library HTM = new Library("org.mvnpm/htm", "_static/htm");
@@ -51,15 +43,12 @@ public final class WebFiles {
     }
 
     private Optional<WebFile> read(String name) {
-        Matcher parts = PATH.matcher(name);
-        if (!parts.matches() || name.contains("//")) {
+        if (!PATH.matcher(name).matches() || name.contains("//")) {
             return Optional.empty();
         }
-        String mediaType = MEDIA_TYPES.getOrDefault(parts.group("extension"), "");
         return Optional.ofNullable(found.computeIfAbsent(name, same -> text(name)
                 .map(text -> name.equals(IndexPage.NAME) ? IndexPage.of(text, versionFolder, WebFiles::text) : text)
-                .map(text -> text.getBytes(UTF_8))
-                .map(content -> new WebFile(mediaType, content, checksum(content), false))
+                .map(text -> WebFile.of(name, text.getBytes(UTF_8)))
                 .orElse(null)));
     }
 
@@ -73,17 +62,11 @@ public final class WebFiles {
                     .toURI());
             String own = Files.isDirectory(jar)
                     ? Long.toString(System.currentTimeMillis())
-                    : checksum(Files.readAllBytes(jar));
-            return checksum((own + PREACT.version() + HTM.version() + UPLOT.version()).getBytes(UTF_8));
+                    : WebFile.checksumOf(Files.readAllBytes(jar));
+            return WebFile.checksumOf((own + PREACT.version() + HTM.version() + UPLOT.version()).getBytes(UTF_8));
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException("The console's jar can't be read", e);
         }
-    }
-
-    private static String checksum(byte[] content) {
-        var crc = new CRC32();
-        crc.update(content);
-        return Long.toHexString(crc.getValue());
     }
 
     private static Optional<String> text(String name) {

@@ -11,10 +11,17 @@ import io.undertow.util.Methods;
 import io.undertow.util.StatusCodes;
 import java.nio.ByteBuffer;
 
-/** Serves the files of the console's page. Browsers revalidate the page at each load, and keep the files of its version. */
+/** Serves the files of the console's page and of its help. Browsers revalidate the page at each load, and keep the files of its version. */
 final class ConsolePage implements HttpHandler {
 
+    private static final String HELP = ConsoleRoutes.PATH + "help/";
+
+    /** The manual's pictures have their styles inside. */
+    private static final String PICTURE_POLICY =
+            "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+
     private final WebFiles files = new WebFiles();
+    private final HelpFiles help = new HelpFiles();
 
     @Override
     public void handleRequest(HttpServerExchange exchange) throws Exception {
@@ -30,10 +37,21 @@ final class ConsolePage implements HttpHandler {
         }
         String path = exchange.getRequestPath();
         if (!path.startsWith(ConsoleRoutes.PATH)) {
-            ConsoleRoutes.redirect(exchange);
+            ConsoleRoutes.redirect(exchange, "console/");
             return;
         }
-        WebFile file = files.find(path.substring(ConsoleRoutes.PATH.length())).orElse(null);
+        if (HELP.equals(path + "/")) {
+            ConsoleRoutes.redirect(exchange, "help/");
+            return;
+        }
+        boolean isHelp = path.startsWith(HELP);
+        WebFile file = (isHelp
+                        ? help.find(path.substring(HELP.length()))
+                        : files.find(path.substring(ConsoleRoutes.PATH.length())))
+                .orElse(null);
+        if (isHelp && path.endsWith(".svg")) {
+            exchange.getResponseHeaders().put(Headers.CONTENT_SECURITY_POLICY, PICTURE_POLICY);
+        }
         if (file == null) {
             Refusal.send(exchange, StatusCodes.NOT_FOUND, "The console has no such file: open " + ConsoleRoutes.PATH);
         } else {

@@ -74,7 +74,7 @@ public final class ConsoleRoutes implements AutoCloseable {
                 new Route(
                                 exchange -> access != ConsoleAccess.OFF && isBrowserAtRoot(exchange),
                                 0,
-                                ConsoleRoutes::redirect)
+                                exchange -> redirect(exchange, "console/"))
                         .open(),
                 new Route(Route.path(SESSION::equals), 1, new ConsoleGuard(access, session))
                         .open("GET " + SESSION, "POST " + SESSION, "DELETE " + SESSION),
@@ -103,8 +103,8 @@ public final class ConsoleRoutes implements AutoCloseable {
     }
 
     /** The location is relative, so that it holds below the path of a reverse proxy. */
-    static void redirect(HttpServerExchange exchange) {
-        exchange.getResponseHeaders().put(Headers.LOCATION, "console/").put(Headers.CACHE_CONTROL, "no-store");
+    static void redirect(HttpServerExchange exchange, String location) {
+        exchange.getResponseHeaders().put(Headers.LOCATION, location).put(Headers.CACHE_CONTROL, "no-store");
         exchange.setStatusCode(StatusCodes.FOUND).endExchange();
     }
 

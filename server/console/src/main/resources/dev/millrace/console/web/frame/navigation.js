@@ -25,6 +25,7 @@ export function Navigation({ segments }) {
       <nav aria-label="Sections" onClick=${() => setOpen(false)}>
         ${SECTIONS.map(({ path, label, icon }) => html`
           <a href="#/${path}" aria-current=${path === current ? 'page' : undefined}><${Icon} name=${icon} />${label}</a>`)}
+        <a class="help" href="help/" target="_blank"><${Icon} name="help" />Help</a>
       </nav>
       <${Account} />
       <footer>

@@ -78,12 +78,20 @@ export function Needs({ role, why, children }) {
 }
 
 /**
+ * Leads to the manual's search for the text of a failure. The text is cut, since a server refuses a long address.
+ * @param {{text: string}} props
+ */
+function LookUp({ text }) {
+  return html`<a class="look-up" href="help/?${new URLSearchParams({ q: text.slice(0, 600) })}" target="_blank">Look it up in Help</a>`;
+}
+
+/**
  * The error of a request, within a page or a dialog.
  * @param {{error: unknown}} props
  */
 export function ErrorNotice({ error }) {
   return isRefusal(error) ? html`<${Notice} tone="warn"><${MissingRights} error=${error} /><//>`
-    : html`<${Notice} tone="bad">${messageOf(error)}<//>`;
+    : html`<${Notice} tone="bad" failure=${messageOf(error)}>${messageOf(error)}<//>`;
 }
 
 /** @param {{error: unknown, retry?: () => void}} props */
@@ -92,18 +100,20 @@ export function Failure({ error, retry }) {
   if (isRefusal(error)) return html`<${Refused} title="No access" retry=${retry}><${MissingRights} error=${error} /><//>`;
   return html`
     <div class="state failure bad" role="alert">
-      <${Icon} name="warning" /><h2>This could not be loaded</h2><div>${messageOf(error)}</div>
+      <${Icon} name="warning" /><h2>This could not be loaded</h2><div>${messageOf(error)}<${LookUp} text=${messageOf(error)} /></div>
       ${retry && html`<${Button} icon="refresh" onClick=${retry}>Try again<//>`}
     </div>`;
 }
 
 /**
  * A message within a page.
- * @param {{tone?: 'info' | 'good' | 'warn' | 'bad', children?: Children}} props
+ * @param {{tone?: 'info' | 'good' | 'warn' | 'bad', failure?: string, children?: Children}} props failure is a text to look up in the manual
  */
-export function Notice({ tone = 'info', children }) {
+export function Notice({ tone = 'info', failure, children }) {
   const icon = { info: 'info', good: 'check', warn: 'warning', bad: 'warning' }[tone];
-  return html`<div class="notice ${tone}" role=${tone === 'bad' ? 'alert' : 'status'}><${Icon} name=${icon} /><div>${children}</div></div>`;
+  return html`<div class="notice ${tone}" role=${tone === 'bad' ? 'alert' : 'status'}>
+    <${Icon} name=${icon} /><div>${children}${failure && html`<${LookUp} text=${failure} />`}</div>
+  </div>`;
 }
 
 /**

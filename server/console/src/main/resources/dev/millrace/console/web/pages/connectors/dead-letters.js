@@ -80,7 +80,7 @@ function LetterDialog({ name, id, job }) {
     const trace = headers.find(header => TRACES.includes(header.name));
     const others = headers.filter(header => header !== trace);
     return html`
-      ${letter.error ? html`<${Notice} tone="bad">${letter.error}<//>` : html`
+      ${letter.error ? html`<${Notice} tone="bad" failure=${letter.error}>${letter.error}<//>` : html`
         <${Notice}>The letter has no cause. Set <code>errors.deadletterqueue.context.headers.enable=true</code> to keep it.<//>`}
       <${Properties} items=${[['State', stateOf(letter)], ['Time', format.time(letter.timestamp)], ['Origin', letter.origin], !job && ['Stage', letter.stage]]} />
       ${['PENDING', 'UNCLAIMED'].includes(letter.state) && html`

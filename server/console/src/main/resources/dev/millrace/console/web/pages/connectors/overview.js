@@ -106,11 +106,11 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ${sink ? 'reading' : 'writing'} ${topics.map((topic, i) => html`${i > 0 && ', '}<a href=${href(['topics', topic])}>${breakable(topic)}</a>`)}`;
   return html`
     ${failures.map(({ task, cause, trace }) => html`
-      <${Notice} key=${task} tone="bad">
+      <${Notice} key=${task} tone="bad" failure=${cause}>
         <strong>${labelOf(task, nouns)} has failed:</strong> ${cause}
         ${trace !== cause && html`<details><summary>Stack trace</summary><${Code} text=${trace} /></details>`}
       <//>`)}
-    ${failures.length === 0 && row.error && html`<${Notice} tone="warn"><strong>${troubleText(row)}:</strong> ${row.error}<//>`}
+    ${failures.length === 0 && row.error && html`<${Notice} tone="warn" failure=${row.error}><strong>${troubleText(row)}:</strong> ${row.error}<//>`}
     ${warnings.length > 0 && html`
       <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}
     <${Tiles}>

@@ -53,7 +53,7 @@ export function View({ pipeline, index, title }) {
       onChange=${(/** @type {string} */ chosen) => setQuery({ [formKey]: chosen === 'table' ? chosen : null })} />`;
   /** @param {Result} result */
   function draw(result) {
-    if (result.state === 'FAILED') return html`<${Notice} tone="bad">${result.message}<//>`;
+    if (result.state === 'FAILED') return html`<${Notice} tone="bad" failure=${result.message}>${result.message}<//>`;
     if (result.state !== 'READY') return html`<${Empty} icon="database" title="No rows to show">${result.message}.<//>`;
     const { values, hasMore } = result.rows;
     if (!values.length) return html`<${Empty} icon="table" title="No rows yet">The query is repeated while this page is open.<//>`;

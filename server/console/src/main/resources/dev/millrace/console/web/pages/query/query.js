@@ -40,7 +40,7 @@ function Outcome({ run: { sql, follows, state, frame, error } }) {
   return html`
     ${Boolean(error) && html`<${ErrorNotice} error=${error} />`}
     ${failure && html`
-      <${Notice} tone="bad">
+      <${Notice} tone="bad" failure=${failure.message}>
         ${failure.line > 0 && html`<strong>Line ${failure.line}: </strong>`}${failure.message}
         ${failure.line > 0 && html`<span class="query-mistake mono">${sql.split('\n')[failure.line - 1]}</span>`}
       <//>`}

@@ -1,0 +1,2 @@
+/** The command that opens the manual, or writes it as a site. */
+package dev.millrace.cli.command.docs;
