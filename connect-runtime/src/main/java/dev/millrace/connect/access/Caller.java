@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class Caller {
 
     /** The caller of a server without logins. */
-    public static final Caller ANYONE = new Caller(KafkaPrincipal.ANONYMOUS, "", HttpRole.ADMINISTER, null, null);
+    public static final Caller ANYONE = new Caller(KafkaPrincipal.ANONYMOUS, HttpRole.ADMINISTER, null, null);
 
     private final KafkaPrincipal principal;
-    private final String address;
     private final HttpRole role;
     private final @Nullable PrincipalAcls acls;
     private final @Nullable BrokerLogin login;
@@ -24,14 +23,8 @@ public final class Caller {
      * @param acls null when no ACL limits the user
      * @param login null for a client certificate
      */
-    public Caller(
-            KafkaPrincipal principal,
-            String address,
-            HttpRole role,
-            @Nullable PrincipalAcls acls,
-            @Nullable BrokerLogin login) {
+    public Caller(KafkaPrincipal principal, HttpRole role, @Nullable PrincipalAcls acls, @Nullable BrokerLogin login) {
         this.principal = principal;
-        this.address = address;
         this.role = role;
         this.acls = acls;
         this.login = login;
@@ -44,11 +37,6 @@ public final class Caller {
 
     public KafkaPrincipal principal() {
         return principal;
-    }
-
-    /** Returns the client's IP address. */
-    public String address() {
-        return address;
     }
 
     public HttpRole role() {

@@ -28,21 +28,9 @@ public record ConnectorPlan(
         @Nullable Integer fencedTasks,
         boolean fenced) {
 
-    public ConnectorPlan(
-            String name,
-            Map<String, String> config,
-            long configRevision,
-            TargetState target,
-            List<Map<String, String>> taskConfigs,
-            long tasksRevision,
-            @Nullable Map<String, String> tasksMadeFrom,
-            @Nullable Integer fencedTasks) {
-        this(name, config, configRevision, target, taskConfigs, tasksRevision, tasksMadeFrom, fencedTasks, false);
-    }
-
     static ConnectorPlan fresh(
             String name, Map<String, String> config, long revision, TargetState target, @Nullable Integer fencedTasks) {
-        return new ConnectorPlan(name, config, revision, target, List.of(), revision, null, fencedTasks);
+        return new ConnectorPlan(name, config, revision, target, List.of(), revision, null, fencedTasks, false);
     }
 
     ConnectorPlan withConfig(Map<String, String> newConfig, long revision) {
@@ -65,11 +53,12 @@ public record ConnectorPlan(
 
     ConnectorPlan withTasks(List<Map<String, String>> configs, long revision) {
         return new ConnectorPlan(
-                name, config, configRevision, target, List.copyOf(configs), revision, config, fencedTasks);
+                name, config, configRevision, target, List.copyOf(configs), revision, config, fencedTasks, false);
     }
 
     ConnectorPlan withIncompleteTasks() {
-        return new ConnectorPlan(name, config, configRevision, target, taskConfigs, tasksRevision, null, fencedTasks);
+        return new ConnectorPlan(
+                name, config, configRevision, target, taskConfigs, tasksRevision, null, fencedTasks, false);
     }
 
     ConnectorPlan withFencedTasks(int count) {

@@ -46,9 +46,5 @@ public sealed interface PlanCommand {
      *
      * @param tasksRevision of these tasks; the command has no effect if there is a newer one
      */
-    record FenceTasks(String connector, int count, long tasksRevision) implements PlanCommand {
-        public FenceTasks(String connector, int count) {
-            this(connector, count, Long.MAX_VALUE);
-        }
-    }
+    record FenceTasks(String connector, int count, long tasksRevision) implements PlanCommand {}
 }

@@ -6,15 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** An immutable snapshot of the plan, by connector name. Any thread. */
 public record PlanImage(Map<String, ConnectorPlan> connectors, long version, Map<String, Suspended> suspended) {
 
-    public static final PlanImage EMPTY = new PlanImage(Map.of());
-
-    public PlanImage(Map<String, ConnectorPlan> connectors) {
-        this(connectors, 0);
-    }
-
-    public PlanImage(Map<String, ConnectorPlan> connectors, long version) {
-        this(connectors, version, Map.of());
-    }
+    public static final PlanImage EMPTY = new PlanImage(Map.of(), 0, Map.of());
 
     public boolean contains(WorkId id) {
         ConnectorPlan plan = connectors.get(id.connector());

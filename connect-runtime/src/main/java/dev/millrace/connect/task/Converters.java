@@ -39,10 +39,6 @@ public final class Converters {
     private final Function<ConsumerRecord<byte[], byte[]>, SchemaAndValue> valueIn = this::valueIn;
     private final Function<ConsumerRecord<byte[], byte[]>, ConnectHeaders> headersIn = this::headersIn;
 
-    public Converters(Converter keys, Converter values, HeaderConverter headers) {
-        this(keys, values, headers, Object::getClass);
-    }
-
     /** Creates converters that may be proxies. {@code classOf} returns the class to name in errors. */
     public Converters(Converter keys, Converter values, HeaderConverter headers, Function<Object, Class<?>> classOf) {
         this.keyClass = classOf.apply(keys);

@@ -21,11 +21,6 @@ public final class DeadLetterQueue implements ErrorReporter {
     private final TaskCounters counters;
     private final UnaryOperator<String> hide;
 
-    public DeadLetterQueue(
-            Producer<byte[], byte[]> producer, String topic, boolean withContext, TaskCounters counters) {
-        this(producer, topic, withContext, counters, UnaryOperator.identity());
-    }
-
     /** Creates a queue that passes error texts through {@code hide}, which removes secrets. */
     public DeadLetterQueue(
             Producer<byte[], byte[]> producer,

@@ -21,27 +21,4 @@ public record SinkTaskSettings(
         long commitIntervalMs,
         SinkRecovery recovery,
         TopicIdLookup topicIds,
-        String offsetReset) {
-
-    /** Creates the settings of a task that fails when a write fails. */
-    public SinkTaskSettings(
-            TaskId id,
-            SinkTask task,
-            Map<String, String> config,
-            ErrorHandler errors,
-            TaskCounters counters,
-            boolean reportsErrants,
-            long commitIntervalMs) {
-        this(
-                id,
-                task,
-                config,
-                errors,
-                counters,
-                reportsErrants,
-                commitIntervalMs,
-                SinkRecovery.NONE,
-                TopicIdLookup.NONE,
-                "earliest");
-    }
-}
+        String offsetReset) {}

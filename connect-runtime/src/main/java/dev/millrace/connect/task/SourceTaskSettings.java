@@ -14,23 +14,12 @@ public record SourceTaskSettings(
         TaskCounters counters,
         @Nullable SourceDeadLetters deadLetters) {
 
-    /** Creates the settings of a task without a dead letter queue. */
-    public SourceTaskSettings(
-            TaskId id,
-            SourceTask task,
-            CommitHooks hooks,
-            ErrorHandler errors,
-            ErrorPolicy policy,
-            TaskCounters counters) {
-        this(id, task, hooks, errors, policy, counters, null);
-    }
-
     public SourceTaskSettings with(SourceDeadLetters queue) {
         return new SourceTaskSettings(id, task, hooks, errors, policy, counters, queue);
     }
 
     public static SourceTaskSettings of(
             TaskId id, SourceTask task, ErrorHandler errors, ErrorPolicy policy, TaskCounters counters) {
-        return new SourceTaskSettings(id, task, new CommitHooks(task), errors, policy, counters);
+        return new SourceTaskSettings(id, task, new CommitHooks(task), errors, policy, counters, null);
     }
 }

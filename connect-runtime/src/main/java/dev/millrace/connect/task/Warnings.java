@@ -34,11 +34,6 @@ public final class Warnings {
     private boolean incomplete;
 
     /** Adds a warning, whose text has no secrets. */
-    public void add(String logger, String text) {
-        add(logger, text, null);
-    }
-
-    /** Adds a warning that was logged with an exception. */
     public void add(String logger, String text, @Nullable Throwable thrown) {
         int lengthMax = logger.startsWith("dev.millrace.connector.") ? OWN_LENGTH_MAX : LENGTH_MAX;
         String kept = text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text;

@@ -9,14 +9,10 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -137,16 +133,6 @@ public final class ConfigSecrets {
                     + ", but no stored secret matches it: write the secret, or a reference to a config provider");
         }
         return literals.replace(setting, value, hidden -> present.get(0));
-    }
-
-    /** Returns the settings that storing the wanted config would add, remove or give another value. */
-    public SortedSet<String> changed(Map<String, String> wanted, Map<String, String> stored) {
-        Map<String, String> after = encrypted.decrypt(withStoredValues(wanted, stored));
-        Map<String, String> before = encrypted.decrypt(stored);
-        return Stream.concat(after.keySet().stream(), before.keySet().stream())
-                .filter(setting -> after.containsKey(setting) != before.containsKey(setting)
-                        || !Objects.equals(after.get(setting), before.get(setting)))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns a config for a topic: with its secrets encrypted, if the worker has a key. */

@@ -47,7 +47,7 @@ final class StorageSetup {
         }
         var plan = new PlanStore(configTopic, onPlanChange);
         var offsets = new OffsetStore(config.offsetTopic().name(), Duration.ofMillis(config.offsetFlushTimeoutMs()));
-        var statuses = new StatusStore(config.statusTopic().name(), config.workerId());
+        var statuses = new StatusStore(config.statusTopic().name());
         String sharedTopic = partitions.containsKey(activityTopic) ? activityTopic : null;
         var activities = new ActivityStore(sharedTopic);
         var peers = new PeerCalls(sharedTopic, config.workerId());

@@ -81,7 +81,7 @@ class ClaimRulesTest {
             Rollout.delete(cluster, List.of(), List.of("shop"), false);
 
             assertThat(apply("bank", "bank-in", "orders").failed()).isFalse();
-            assertThat(new Rollback(cluster, cluster.inventory(), new Rollback.Options(false, false))
+            assertThat(new Rollback(cluster, cluster.inventory(), new Rollback.Options(false, false, false))
                             .deployment("shop", null))
                     .get()
                     .matches(ApplyReport::failed);

@@ -29,7 +29,7 @@ class ReconciliationTest {
     private static ConnectorPlan plan(TargetState target, int taskCount) {
         List<Map<String, String>> configs =
                 IntStream.range(0, taskCount).mapToObj(task -> CONFIG).toList();
-        return new ConnectorPlan("c", CONFIG, 5, target, configs, 7, CONFIG, null);
+        return new ConnectorPlan("c", CONFIG, 5, target, configs, 7, CONFIG, null, false);
     }
 
     private List<Action> towards(ConnectorPlan... plans) {
@@ -37,7 +37,8 @@ class ReconciliationTest {
         for (ConnectorPlan plan : plans) {
             byName.put(plan.name(), plan);
         }
-        return Reconciliation.between(Desired.of(new PlanImage(byName), Desired.Placement.ALL_HERE), connectors, tasks);
+        return Reconciliation.between(
+                Desired.of(new PlanImage(byName, 0, Map.of()), Desired.Placement.ALL_HERE), connectors, tasks);
     }
 
     private void running(boolean ending) {

@@ -81,6 +81,6 @@ class ConnectorRecordsTest {
                         new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
                         new AccessControlEntry(ada.toString(), "*", AclOperation.READ, AclPermissionType.ALLOW)))
                 .toList();
-        return new Caller(ada, "127.0.0.1", role, new PrincipalAcls(ada, "127.0.0.1", acls), null);
+        return new Caller(ada, role, new PrincipalAcls(ada, "127.0.0.1", acls), null);
     }
 }

@@ -165,7 +165,8 @@ class BadRecordSearchTest {
                 consumer,
                 MirrorSinkTaskTest.withoutMirror(consumer),
                 new Transformations<>(List.of()),
-                new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),
+                new Converters(
+                        new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),
                 topic -> {},
                 clock,
                 new PluginMetricsImpl(new Metrics(), Map.of()));

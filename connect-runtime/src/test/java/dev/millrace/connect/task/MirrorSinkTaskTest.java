@@ -93,11 +93,22 @@ class MirrorSinkTaskTest {
         var id = new TaskId("copy", 0);
         var errors = new ErrorHandler(id, ErrorPolicy.of(Map.of()), List.of(), clock, counters);
         task = new WorkerSinkTask(
-                new SinkTaskSettings(id, sink, Map.of(), errors, counters, false, 1_000),
+                new SinkTaskSettings(
+                        id,
+                        sink,
+                        Map.of(),
+                        errors,
+                        counters,
+                        false,
+                        1_000,
+                        SinkRecovery.NONE,
+                        TopicIdLookup.NONE,
+                        "earliest"),
                 consumer,
                 new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted)),
                 new Transformations<>(List.of(new Transformations.Link<>(new Filter(unwanted), null, false))),
-                new Converters(new StringConverter(), new StringConverter(), new SimpleHeaderConverter()),
+                new Converters(
+                        new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),
                 topic -> {},
                 clock,
                 new PluginMetricsImpl(new Metrics(), Map.of()));

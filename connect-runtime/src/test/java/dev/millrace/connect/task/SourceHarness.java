@@ -49,7 +49,7 @@ final class SourceHarness {
         return new WorkerSourceTask(
                 settings,
                 new Transformations<>(links),
-                new Converters(keys, values, new SimpleHeaderConverter()),
+                new Converters(keys, values, new SimpleHeaderConverter(), Object::getClass),
                 delivery,
                 ensured::add,
                 topicsInUse::add,

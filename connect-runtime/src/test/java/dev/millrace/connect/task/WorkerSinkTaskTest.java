@@ -68,11 +68,20 @@ class WorkerSinkTaskTest {
         values.configure(Map.of("schemas.enable", "false"), false);
         workerTask = new WorkerSinkTask(
                 new SinkTaskSettings(
-                        ID, task, Map.of("topics", "lines"), errors, counters, reports, COMMIT_INTERVAL_MS),
+                        ID,
+                        task,
+                        Map.of("topics", "lines"),
+                        errors,
+                        counters,
+                        reports,
+                        COMMIT_INTERVAL_MS,
+                        SinkRecovery.NONE,
+                        TopicIdLookup.NONE,
+                        "earliest"),
                 consumer,
                 MirrorSinkTaskTest.withoutMirror(ends),
                 new Transformations<>(links),
-                new Converters(keys, values, new SimpleHeaderConverter()),
+                new Converters(keys, values, new SimpleHeaderConverter(), Object::getClass),
                 topicsInUse::add,
                 clock,
                 new PluginMetricsImpl(new Metrics(), Map.of()));

@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connect.secret.EncryptedValues;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,8 +42,8 @@ class ConfigSecretsTest {
 
         assertThat(shown).isEqualTo(Map.of("pin", "[hidden]", "url", "https://me:[hidden]@old/", "user", "me"));
         assertThat(secrets.toStore(secrets.withStoredValues(shown, stored))).isEqualTo(stored);
-        assertThat(secrets.changed(shown, stored)).isEmpty();
-        assertThat(secrets.changed(CONFIG, stored)).isEmpty();
+        assertThat(changed(secrets, shown, stored)).isEmpty();
+        assertThat(changed(secrets, CONFIG, stored)).isEmpty();
     }
 
     @ParameterizedTest
@@ -53,10 +58,10 @@ class ConfigSecretsTest {
 
     @Test
     void another_secret_is_a_change() {
-        assertThat(secrets(KEY)
-                        .changed(
-                                Map.of("pin", "other", "user", "me"),
-                                secrets(KEY).toStore(CONFIG)))
+        assertThat(changed(
+                        secrets(KEY),
+                        Map.of("pin", "other", "user", "me"),
+                        secrets(KEY).toStore(CONFIG)))
                 .containsExactly("pin", "url");
     }
 
@@ -116,5 +121,15 @@ class ConfigSecretsTest {
     @Test
     void a_copy_in_a_task_is_masked() {
         assertThat(secrets("").shown(Map.of("login", "me/tiger"), CONFIG)).containsEntry("login", "me/[hidden]");
+    }
+
+    /** Returns the settings that storing the wanted config would add, remove or give another value. */
+    static SortedSet<String> changed(ConfigSecrets secrets, Map<String, String> wanted, Map<String, String> stored) {
+        Map<String, String> after = secrets.revealed(secrets.withStoredValues(wanted, stored));
+        Map<String, String> before = secrets.revealed(stored);
+        return Stream.concat(after.keySet().stream(), before.keySet().stream())
+                .filter(setting -> after.containsKey(setting) != before.containsKey(setting)
+                        || !Objects.equals(after.get(setting), before.get(setting)))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

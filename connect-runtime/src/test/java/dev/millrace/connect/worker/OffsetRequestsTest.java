@@ -46,14 +46,14 @@ class OffsetRequestsTest {
         consumer.updateBeginningOffsets(Map.of(OFFSETS, 0L));
         consumer.updateEndOffsets(Map.of(OFFSETS, 0L));
         OffsetStore offsets = new OffsetStore("offsets", Duration.ofSeconds(5));
-        try (StorageLog log = new StorageLog(consumer, producer, Map.of("offsets", offsets))) {
+        try (StorageLog log = new StorageLog(consumer, producer, null, Map.of("offsets", offsets))) {
             log.start(Map.of("offsets", 1));
             var worker = WorkerConfig.of(Map.of("bootstrap.servers", "localhost:9092"));
             var storage = new WorkerStorage(
                     log,
                     new PlanStore("configs", () -> {}),
                     offsets,
-                    new StatusStore("status", "here:8083"),
+                    new StatusStore("status"),
                     new ActivityStore(null),
                     new PeerCalls(null, "worker"),
                     ConfigWriter.direct(log, "configs"));

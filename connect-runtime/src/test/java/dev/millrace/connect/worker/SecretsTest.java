@@ -40,8 +40,8 @@ class SecretsTest {
         assertThat(secrets.restore(resolved, raw, resolved)).isEqualTo(raw);
         assertThat(secrets.configs().shown(raw)).isEqualTo(raw);
         assertThat(secrets.configs().shown(raw, raw)).isEqualTo(raw);
-        assertThat(secrets.configs().changed(raw, raw)).isEmpty();
-        assertThat(secrets.configs().changed(Map.of("login", "${vault:1:k}"), raw))
+        assertThat(ConfigSecretsTest.changed(secrets.configs(), raw, raw)).isEmpty();
+        assertThat(ConfigSecretsTest.changed(secrets.configs(), Map.of("login", "${vault:1:k}"), raw))
                 .containsExactly("password");
     }
 

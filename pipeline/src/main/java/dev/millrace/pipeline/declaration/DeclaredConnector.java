@@ -34,18 +34,6 @@ public record DeclaredConnector(
 
     private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
 
-    /** Creates a connector whose settings the user typed. */
-    public DeclaredConnector(
-            String name,
-            String label,
-            Map<String, String> config,
-            TargetState initialState,
-            Path file,
-            int line,
-            Map<String, Integer> lines) {
-        this(name, label, config, initialState, file, line, lines, Map.of());
-    }
-
     public DeclaredConnector {
         // No URL can address these names.
         if (name.strip().matches("\\.{0,2}")) {
@@ -113,7 +101,7 @@ public record DeclaredConnector(
         Map<String, String> config = new LinkedHashMap<>(settings);
         config.put("name", name);
         var connector = new DeclaredConnector(
-                name, name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines));
+                name, name, Collections.unmodifiableMap(config), initialState, file, 1, Map.copyOf(lines), Map.of());
 
         if (!config.containsKey("connector.class")) {
             Optional<String> near = NearestName.of("connector.class", config.keySet());

@@ -70,69 +70,6 @@ public record Pipeline(
         }
     }
 
-    /** Creates a pipeline without a web hook. */
-    public Pipeline(
-            String name,
-            Path directory,
-            Map<String, String> variables,
-            boolean finite,
-            Format format,
-            List<Path> classPath,
-            Map<String, Topic> topics,
-            Map<String, Map<String, String>> connectors,
-            Map<String, Job> jobs,
-            Errors errors,
-            List<View> show,
-            Places places,
-            ShortForm shortForm) {
-        this(
-                name,
-                directory,
-                variables,
-                finite,
-                format,
-                classPath,
-                topics,
-                connectors,
-                jobs,
-                errors,
-                show,
-                places,
-                shortForm,
-                null,
-                Parallelism.ONE);
-    }
-
-    /** Creates a pipeline without the short form. */
-    public Pipeline(
-            String name,
-            Path directory,
-            Map<String, String> variables,
-            boolean finite,
-            Format format,
-            List<Path> classPath,
-            Map<String, Topic> topics,
-            Map<String, Map<String, String>> connectors,
-            Map<String, Job> jobs,
-            Errors errors,
-            List<View> show,
-            Places places) {
-        this(
-                name,
-                directory,
-                variables,
-                finite,
-                format,
-                classPath,
-                topics,
-                connectors,
-                jobs,
-                errors,
-                show,
-                places,
-                ShortForm.NONE);
-    }
-
     public Pipeline withTopics(Map<String, Topic> others) {
         return with(others, connectors, parallelism);
     }
@@ -202,16 +139,6 @@ public record Pipeline(
             Map<String, String> config,
             Map<String, String> settings,
             @Nullable Sql sql) {
-
-        /** Creates a job in Java. */
-        public Job(
-                @Nullable String className,
-                @Nullable Path source,
-                int instances,
-                Map<String, String> config,
-                Map<String, String> settings) {
-            this(className, source, instances, config, settings, null);
-        }
 
         public Job withConfig(Map<String, String> other) {
             return new Job(className, source, instances, Map.copyOf(other), settings, sql);

@@ -29,12 +29,6 @@ public record Account(
         long unmatched,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long emptyTables) {
 
-    /** Creates an account without late or unmatched records. */
-    public Account(
-            String name, Kind kind, long read, long written, long filtered, long setAside, List<String> warnings) {
-        this(name, kind, read, written, filtered, setAside, warnings, 0, 0, 0);
-    }
-
     /** In the order of the records' way. */
     public enum Kind {
         SOURCE,

@@ -27,17 +27,6 @@ public record JobTopics(
         Set<String> readAsTables,
         boolean closesByTime) {
 
-    /** Creates the topics of a job whose topology does not show the meaning of its keys. */
-    public JobTopics(
-            Set<String> inputs,
-            List<Pattern> inputPatterns,
-            Set<String> outputs,
-            Set<String> tables,
-            Set<String> global,
-            boolean mergedByTime) {
-        this(inputs, inputPatterns, outputs, tables, global, mergedByTime, Map.of(), Set.of(), mergedByTime);
-    }
-
     public boolean reads(String topic) {
         return inputs.contains(topic)
                 || inputPatterns.stream()

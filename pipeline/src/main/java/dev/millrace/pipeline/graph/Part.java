@@ -22,15 +22,6 @@ public record Part(
         @Nullable JobTopics topics,
         @Nullable String origin) {
 
-    public Part(
-            String connector,
-            String name,
-            Map<String, String> config,
-            @Nullable Subscriber input,
-            @Nullable JobTopics topics) {
-        this(connector, name, config, input, topics, null);
-    }
-
     public static Part of(DeclaredConnector declared) {
         Map<String, String> config = declared.config();
 
@@ -58,7 +49,7 @@ public record Part(
         Subscriber input = topics == null
                 ? Subscriber.withUnknownTopics(name, Account.Kind.JOB, group)
                 : Subscriber.ofJob(name, group, topics);
-        return new Part(connector, name, Map.of(), input, topics);
+        return new Part(connector, name, Map.of(), input, topics, null);
     }
 
     public Account.Kind kind() {

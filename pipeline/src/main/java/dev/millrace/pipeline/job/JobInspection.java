@@ -33,13 +33,9 @@ public record JobInspection(
     /**
      * Builds a job's topology and checks its settings, without brokers.
      *
+     * @param outputs the outputs that the compiler has seen
      * @throws PipelineException in one line that begins with the job's name, when the class is missing or no job, or a setting is wrong
      */
-    public static JobInspection of(JobConfig job, ClassLoader classes) {
-        return of(job, classes, Map.of());
-    }
-
-    /** Does the same for a job whose outputs the compiler has seen. */
     public static JobInspection of(JobConfig job, ClassLoader classes, Map<String, OutputType> outputs) {
         if (!JobConfig.isValidApplicationId(job.applicationId())) {
             throw new PipelineException("job " + job.name() + ": no topic can be called '" + job.applicationId()

@@ -108,6 +108,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
                 TargetState.RUNNING,
                 places.file(),
                 places.line(List.of("jobs", name)),
-                lines);
+                lines,
+                Map.of());
     }
 }

@@ -136,7 +136,7 @@ class PipelineFileTest {
                     .containsEntry(
                             "counts",
                             new Pipeline.Job(
-                                    "a.b.Job", null, 1, Map.of("num.stream.threads", "2"), Map.of("needs", "x")));
+                                    "a.b.Job", null, 1, Map.of("num.stream.threads", "2"), Map.of("needs", "x"), null));
             assertThat(pipeline.errors()).isEqualTo(new Pipeline.Errors(true, List.of("bad")));
             assertThat(pipeline.finite()).isTrue();
             assertThat(pipeline.show())

@@ -126,7 +126,10 @@ class BacklogTest {
     void keeps_a_sink_from_flushing_while_a_job_has_not_read_its_new_topic() throws Exception {
         String input = partition.topic() + "-input";
         var job = Subscriber.ofJob(
-                "job", "job", new JobTopics(Set.of(input), List.of(), Set.of(), Set.of(), Set.of(), false));
+                "job",
+                "job",
+                new JobTopics(
+                        Set.of(input), List.of(), Set.of(), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
         var sink = Subscriber.ofSink(
                 "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
         var task = new WorkerProgress.SinkTask(new TaskId("sink", 0), RunState.RUNNING, 0, 0, 0, 0, 0, true, null);
@@ -134,8 +137,8 @@ class BacklogTest {
                 new Graph(
                         "p",
                         List.of(
-                                new Part("job", "job", Map.of(), job, null),
-                                new Part("sink", "sink", Map.of(), sink, null)),
+                                new Part("job", "job", Map.of(), job, null, null),
+                                new Part("sink", "sink", Map.of(), sink, null, null)),
                         null),
                 new WorkerProgress(List.of(), List.of(), List.of(task), List.of()));
         var flushed = new ArrayList<String>();
@@ -157,7 +160,7 @@ class BacklogTest {
                 "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
         var task = new WorkerProgress.SinkTask(new TaskId("sink", 0), RunState.RUNNING, 0, 0, 0, 0, 0, true, null);
         var progress = new Progress(
-                new Graph("p", List.of(new Part("sink", "sink", Map.of(), sink, null)), null),
+                new Graph("p", List.of(new Part("sink", "sink", Map.of(), sink, null, null)), null),
                 new WorkerProgress(List.of(), List.of(), List.of(task), List.of()));
         var asked = new ArrayList<Long>();
         try (var probe = consumer(Map.of("isolation.level", "read_committed"));

@@ -17,8 +17,9 @@ class EndScheduleTest {
     private boolean isDue(long readBySource, long readBySink, long nowMs) {
         return schedule.isDue(
                 List.of(
-                        new Account("source", Account.Kind.SOURCE, readBySource, readBySource, 0, 0, List.of()),
-                        new Account("sink", Account.Kind.SINK, readBySink, readBySink, 0, 0, List.of())),
+                        new Account(
+                                "source", Account.Kind.SOURCE, readBySource, readBySource, 0, 0, List.of(), 0, 0, 0),
+                        new Account("sink", Account.Kind.SINK, readBySink, readBySink, 0, 0, List.of(), 0, 0, 0)),
                 busy,
                 nowMs);
     }

@@ -49,7 +49,8 @@ class ReadersTest {
     @Test
     void a_global_table_needs_everything() {
         Set<String> clicks = Set.of("clicks");
-        Subscriber job = Subscriber.ofJob("j", "j", new JobTopics(clicks, List.of(), Set.of(), clicks, clicks, false));
+        Subscriber job = Subscriber.ofJob(
+                "j", "j", new JobTopics(clicks, List.of(), Set.of(), clicks, clicks, false, Map.of(), Set.of(), false));
 
         assertThat(new Readers(Map.of(job, Map.of(OTHER, 1L))).needed(CLICKS)).isZero();
     }

@@ -45,7 +45,7 @@ class JobInspectionTest {
     private static JobInspection inspect(String className, Map<String, String> further) {
         Map<String, String> connector = JobCluster.config("sales", className, 1);
         connector.putAll(further);
-        return JobInspection.of(JobConfig.of(connector), JobInspectionTest.class.getClassLoader());
+        return JobInspection.of(JobConfig.of(connector), JobInspectionTest.class.getClassLoader(), Map.of());
     }
 
     @Test

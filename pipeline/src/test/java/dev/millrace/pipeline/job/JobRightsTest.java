@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.graph.JobTopics;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -14,8 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JobRightsTest {
 
-    private final JobRights rights =
-            new JobRights("app", new JobTopics(Set.of("in"), List.of(), Set.of("app-out"), Set.of(), Set.of(), false));
+    private final JobRights rights = new JobRights(
+            "app",
+            new JobTopics(
+                    Set.of("in"), List.of(), Set.of("app-out"), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
 
     @ParameterizedTest
     @CsvSource({

@@ -54,7 +54,7 @@ class StateSettingTest {
     private static Map<String, String> config(Map<String, String> settings) {
         var job = new JobConfig("shop", "shop", Shop.class.getName(), List.of(), 1, settings, Map.of(), 0);
         Map<String, String> config = job.toMap();
-        JobInspection inspection = JobInspection.of(job, Shop.class.getClassLoader());
+        JobInspection inspection = JobInspection.of(job, Shop.class.getClassLoader(), Map.of());
         config.put(StateSetting.NAME, StateSetting.of(inspection.state(), inspection.records()));
         return config;
     }
@@ -62,8 +62,9 @@ class StateSettingTest {
     /** Returns the forecast of a config after a start with these operators. */
     private static StateForecast after(String with, boolean hasRecords, Map<String, String> config) {
         var job = new JobConfig("shop", "shop", Shop.class.getName(), List.of(), 1, Map.of("with", with), Map.of(), 0);
-        List<TopicRole> recorded =
-                JobInspection.of(job, Shop.class.getClassLoader()).state().roles();
+        List<TopicRole> recorded = JobInspection.of(job, Shop.class.getClassLoader(), Map.of())
+                .state()
+                .roles();
         Set<String> existing = recorded.stream().map(TopicRole::topic).collect(Collectors.toSet());
         return StateSetting.forecast(
                 config, outline -> Continuation.of(outline, recorded, existing, topic -> hasRecords));

@@ -21,11 +21,11 @@ class OrderTest {
             source("unknown", Map.of())));
 
     private static Part source(String name, Map<String, String> config) {
-        return new Part(name, name, config, null, null);
+        return new Part(name, name, config, null, null, null);
     }
 
     private void job(String name, Set<String> inputs, Set<String> tables, String output) {
-        job(name, new JobTopics(inputs, List.of(), Set.of(output), tables, NONE, false));
+        job(name, new JobTopics(inputs, List.of(), Set.of(output), tables, NONE, false, Map.of(), Set.of(), false));
     }
 
     private void job(String name, JobTopics topics) {
@@ -76,7 +76,18 @@ class OrderTest {
 
     @Test
     void a_windowed_join_starts_after_all_sources_and_the_jobs_upstream() {
-        job("paying", new JobTopics(Set.of("orders", "checked"), List.of(), Set.of("paid"), NONE, NONE, true));
+        job(
+                "paying",
+                new JobTopics(
+                        Set.of("orders", "checked"),
+                        List.of(),
+                        Set.of("paid"),
+                        NONE,
+                        NONE,
+                        true,
+                        Map.of(),
+                        Set.of(),
+                        true));
         job("checking", Set.of("payments"), NONE, "checked");
         assertThat(order(Input.PAUSING, "paying"))
                 .containsExactlyInAnyOrder(
@@ -88,7 +99,18 @@ class OrderTest {
     @Test
     void a_join_starts_after_the_end_of_the_job_that_writes_its_table() {
         job("sales", Set.of("orders", "clean"), Set.of("clean"), "sales");
-        job("cleaning", new JobTopics(NONE, List.of(Pattern.compile("cust.*")), Set.of("clean"), NONE, NONE, false));
+        job(
+                "cleaning",
+                new JobTopics(
+                        NONE,
+                        List.of(Pattern.compile("cust.*")),
+                        Set.of("clean"),
+                        NONE,
+                        NONE,
+                        false,
+                        Map.of(),
+                        Set.of(),
+                        false));
         assertThat(order(Input.PAUSING))
                 .containsExactlyInAnyOrder(
                         "orders start.after=customers,unknown",

@@ -17,7 +17,16 @@ class BooksTest {
     private static final Subscriber JOB = Subscriber.ofJob(
             "sums",
             "sums",
-            new JobTopics(Set.of("shop_orders", "shop_stock"), List.of(), Set.of(), Set.of(), Set.of(), false));
+            new JobTopics(
+                    Set.of("shop_orders", "shop_stock"),
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    Set.of(),
+                    false,
+                    Map.of(),
+                    Set.of(),
+                    false));
 
     private final Books books = new Books("shop_stock"::equals);
 

@@ -31,7 +31,10 @@ class MissingTopicsTest {
 
     private static String ofJob(String... inputs) {
         var job = Subscriber.ofJob(
-                "sums", "sums", new JobTopics(Set.of(inputs), List.of(), Set.of(), Set.of(), Set.of(), false));
+                "sums",
+                "sums",
+                new JobTopics(
+                        Set.of(inputs), List.of(), Set.of(), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
         return String.join("\n", verdicts(job, true));
     }
 

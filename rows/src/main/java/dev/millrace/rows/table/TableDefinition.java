@@ -18,9 +18,4 @@ public record TableDefinition(
         String schema,
         String name,
         String options,
-        List<Constraint> constraints) {
-
-    public TableDefinition with(List<Constraint> others) {
-        return new TableDefinition(topic, engine, database, schema, name, options, others);
-    }
-}
+        List<Constraint> constraints) {}

@@ -26,11 +26,7 @@ public final class Rollback {
      * @param discardState whether a job may leave state behind that its earlier version does not use
      * @param recompute whether the state of the jobs is cleared before, so that a dry run need not check it
      */
-    public record Options(boolean dryRun, boolean discardState, boolean recompute) {
-        public Options(boolean dryRun, boolean discardState) {
-            this(dryRun, discardState, false);
-        }
-    }
+    public record Options(boolean dryRun, boolean discardState, boolean recompute) {}
 
     public Rollback(ConnectCluster cluster, Inventory inventory, Options options) {
         this.cluster = cluster;

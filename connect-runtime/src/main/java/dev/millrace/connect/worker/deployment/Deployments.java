@@ -13,9 +13,7 @@ import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.deploy.history.ConnectorHistory;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
-import dev.millrace.connect.deploy.history.History;
 import dev.millrace.connect.deploy.history.Inventory;
-import dev.millrace.connect.deploy.history.Revision;
 import dev.millrace.connect.deploy.history.Rollback;
 import dev.millrace.connect.deploy.history.SavedOffsets;
 import dev.millrace.connect.plan.ConnectorPlan;
@@ -36,8 +34,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -158,19 +154,6 @@ public final class Deployments {
     /** Returns the names of the deployments with a history, deleted ones included. */
     public Set<String> deployments() {
         return inventory().history().deployments();
-    }
-
-    /** Returns the values that a setting has in the present configs, and in all revisions that a rollback can restore. */
-    public Set<String> valuesOf(String setting) {
-        Inventory inventory = inventory();
-        History history = inventory.history();
-        return Stream.concat(
-                        inventory.connectors().values().stream().map(ConnectorPlan::config),
-                        history.connectors().stream()
-                                .flatMap(name -> history.revisions(name).stream())
-                                .map(Revision::config))
-                .flatMap(config -> Stream.ofNullable(config.get(setting)))
-                .collect(Collectors.toSet());
     }
 
     public ConnectorHistory history(String name) {

@@ -163,11 +163,6 @@ public final class PlanStore implements StorageLog.Reader {
         return new ProducerRecord<>(topic, entry.key().getBytes(StandardCharsets.UTF_8), entry.value());
     }
 
-    /** Runs a command without a transaction. */
-    public Decision<PlanEvent> execute(StorageLog log, PlanCommand command) {
-        return execute(ConfigWriter.direct(log, topic), command);
-    }
-
     /** Sends a request to all running workers. This worker has received it when the method returns. */
     public void broadcast(ConfigWriter writer, Broadcast broadcast) {
         synchronized (oneCommand) {

@@ -39,11 +39,7 @@ public final class StatusStore implements StorageLog.Reader {
     private static final String TOPIC_OF = ":connector-";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The generation of a worker without a group. */
-    private static final int GENERATION = 1;
-
     private final String topic;
-    private final String workerId;
     private final Map<String, Status> connectors = new ConcurrentHashMap<>();
     private final Map<TaskId, Status> tasks = new ConcurrentHashMap<>();
     private final Map<String, Map<String, TopicUse>> topicsByConnector = new ConcurrentHashMap<>();
@@ -62,9 +58,8 @@ public final class StatusStore implements StorageLog.Reader {
             @Nullable String trace,
             @Nullable String version) {}
 
-    public StatusStore(String topic, String workerId) {
+    public StatusStore(String topic) {
         this.topic = topic;
-        this.workerId = workerId;
     }
 
     public @Nullable Status connector(String name) {
@@ -86,11 +81,6 @@ public final class StatusStore implements StorageLog.Reader {
     /** Returns all connectors that have a state. */
     public Set<String> connectors() {
         return Set.copyOf(connectors.keySet());
-    }
-
-    /** Returns all tasks that have a state. */
-    public Set<TaskId> tasks() {
-        return Set.copyOf(tasks.keySet());
     }
 
     public SortedMap<TaskId, Status> tasks(String connector) {
@@ -120,15 +110,6 @@ public final class StatusStore implements StorageLog.Reader {
 
     private Map<String, TopicUse> usesOf(String connector) {
         return topicsByConnector.getOrDefault(connector, Map.of());
-    }
-
-    public void put(
-            StorageLog log, String connector, RunState state, @Nullable String trace, @Nullable String version) {
-        put(log, WorkId.of(connector), new Status(state, workerId, trace, version), GENERATION);
-    }
-
-    public void put(StorageLog log, TaskId task, RunState state, @Nullable String trace, @Nullable String version) {
-        put(log, WorkId.of(task), new Status(state, workerId, trace, version), GENERATION);
     }
 
     /** Writes a state, and logs a failure. */

@@ -88,14 +88,9 @@ public final class StorageLog implements AutoCloseable {
     /**
      * Creates a log.
      *
+     * @param admin looks up the ends of topics; the consumer would wait for its fetch, and can't see past open transactions
      * @param readers by topic; the log owns the clients and closes them
      */
-    public StorageLog(
-            Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer, Map<String, Reader> readers) {
-        this(consumer, producer, null, readers);
-    }
-
-    /** @param admin looks up the ends of topics; the consumer would wait for its fetch, and can't see past open transactions */
     public StorageLog(
             Consumer<byte[], byte[]> consumer,
             Producer<byte[], byte[]> producer,

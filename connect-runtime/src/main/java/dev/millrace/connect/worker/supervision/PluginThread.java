@@ -70,7 +70,7 @@ public abstract class PluginThread {
 
     private void run(Supplier<@Nullable String> askVersion) {
         try {
-            WarningCapture.beginWithErrors(this::addWarning);
+            WarningCapture.begin(this::addWarning);
             version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.

@@ -62,10 +62,6 @@ public final class TaskThread extends PluginThread implements TaskClock {
         this.pauseWanted = task.paused();
     }
 
-    Desired.Task task() {
-        return task;
-    }
-
     public TaskId id() {
         return task.id();
     }

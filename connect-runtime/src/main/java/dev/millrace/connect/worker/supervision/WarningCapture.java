@@ -3,7 +3,6 @@ package dev.millrace.connect.worker.supervision;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.task.Failures;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -42,16 +41,8 @@ public final class WarningCapture extends Handler {
 
     private WarningCapture() {}
 
-    /**
-     * Sets the owner of this thread, and of the threads that it creates until {@link #end}.
-     *
-     * @param owner receives the name of the logger and the line; must not block
-     */
-    public static void begin(BiConsumer<String, String> owner) {
-        beginWithErrors((logger, line, thrown) -> owner.accept(logger, line));
-    }
-
-    static void beginWithErrors(Owner owner) {
+    /** Sets the owner of this thread, and of the threads that it creates until {@link #end}. */
+    public static void begin(Owner owner) {
         Logger root = Logger.getLogger("");
         synchronized (INSTANCE) {
             if (!List.of(root.getHandlers()).contains(INSTANCE)) {

@@ -48,7 +48,7 @@ public final class AtomicCluster implements ConnectCluster, ConfigForms {
 
     /** Writes a config as a plain REST call does. */
     void put(String name, Map<String, String> config, TargetState state) {
-        connectors.put(name, new ConnectorPlan(name, config, 0, state, List.of(), 0, null, null));
+        connectors.put(name, new ConnectorPlan(name, config, 0, state, List.of(), 0, null, null, false));
     }
 
     @Override

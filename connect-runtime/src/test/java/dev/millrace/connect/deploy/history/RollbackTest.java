@@ -34,7 +34,7 @@ class RollbackTest {
     }
 
     private Rollback rollback() {
-        return new Rollback(cluster, cluster.inventory(), new Rollback.Options(false, false));
+        return new Rollback(cluster, cluster.inventory(), new Rollback.Options(false, false, false));
     }
 
     private ApplyReport restore(@Nullable Integer number) {

@@ -319,7 +319,7 @@ class DeploymentsTest {
                             .get(0)
                             .outcome())
                     .isEqualTo(Change.Outcome.UNDONE);
-            deployments.rollbackDeployment("plain", null, new Rollback.Options(false, false));
+            deployments.rollbackDeployment("plain", null, new Rollback.Options(false, false, false));
 
             assertThat(versions(worker, "plain")).containsExactly("1", "1", "1");
         }

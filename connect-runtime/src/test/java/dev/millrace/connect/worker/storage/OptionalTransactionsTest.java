@@ -15,7 +15,7 @@ class OptionalTransactionsTest {
     private final List<MockProducer<byte[], byte[]>> producers = new ArrayList<>();
     private @Nullable RuntimeException refusal;
     private final ConfigWriter writer = new OptionalTransactions(
-            new StorageLog(new MockConsumer<>("earliest"), new MockProducer<>(), Map.of()), "configs", () -> {
+            new StorageLog(new MockConsumer<>("earliest"), new MockProducer<>(), null, Map.of()), "configs", () -> {
                 var producer = new MockProducer<byte[], byte[]>();
                 producer.initTransactionException = refusal;
                 producers.add(producer);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The expected records were read from a status topic of Kafka Connect. */
 class StatusStoreTest {
 
-    private final StatusStore statuses = new StatusStore("status", "here:8083");
+    private final StatusStore statuses = new StatusStore("status");
 
     private void given(String key, String value) {
         statuses.read(new ConsumerRecord<>(

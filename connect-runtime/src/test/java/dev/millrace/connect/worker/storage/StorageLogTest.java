@@ -52,6 +52,7 @@ class StorageLogTest {
         try (StorageLog log = new StorageLog(
                 new WokenConsumer(),
                 new MockProducer<>(true, null, bytes, bytes),
+                null,
                 Map.of(CONFIGS.topic(), record -> {}))) {
             log.start(Map.of(CONFIGS.topic(), 1));
         }

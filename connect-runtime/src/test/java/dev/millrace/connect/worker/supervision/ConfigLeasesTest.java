@@ -20,7 +20,7 @@ class ConfigLeasesTest {
 
     private Map<String, String> resolve(Map<String, String> config) {
         return leases.resolve(
-                new ConnectorPlan("rows", config, 1, TargetState.RUNNING, List.of(), 1, null, null), config);
+                new ConnectorPlan("rows", config, 1, TargetState.RUNNING, List.of(), 1, null, null, false), config);
     }
 
     @Test

@@ -24,7 +24,7 @@ class SupervisorTest {
     private final PluginThread thread =
             new PluginThread(
                     Work.of("rows"),
-                    new ConnectorPlan("rows", Map.of(), 1, TargetState.RUNNING, List.of(), 1, null, null),
+                    new ConnectorPlan("rows", Map.of(), 1, TargetState.RUNNING, List.of(), 1, null, null, false),
                     new ConnectorLedger(),
                     () -> Instant.ofEpochMilli(nowMs),
                     () -> {}) {

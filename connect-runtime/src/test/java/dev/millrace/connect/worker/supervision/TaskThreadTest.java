@@ -50,7 +50,8 @@ class TaskThreadTest {
     }
 
     private static TaskThread thread(TaskThread.Parts parts) {
-        ConnectorPlan plan = new ConnectorPlan("rows", CONFIG, 1, TargetState.RUNNING, List.of(CONFIG), 1, CONFIG, 1);
+        ConnectorPlan plan =
+                new ConnectorPlan("rows", CONFIG, 1, TargetState.RUNNING, List.of(CONFIG), 1, CONFIG, 1, false);
         return new TaskThread(
                 new Desired.Task(new TaskId("rows", 0), CONFIG, plan),
                 parts,

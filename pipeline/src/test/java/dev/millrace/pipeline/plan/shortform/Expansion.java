@@ -15,10 +15,10 @@ import java.util.Set;
 /** Expands the text of a pipeline in the folder /p, with the jobs {@code sum}, {@code join}, {@code enrich} and {@code rank}. */
 final class Expansion {
 
-    private static final JobTopics SUM =
-            new JobTopics(Set.of("orders"), List.of(), Set.of("sales-by-day"), Set.of(), Set.of(), false);
-    private static final JobTopics JOIN =
-            new JobTopics(Set.of("shop.lines"), List.of(), Set.of("joined"), Set.of(), Set.of(), false);
+    private static final JobTopics SUM = new JobTopics(
+            Set.of("orders"), List.of(), Set.of("sales-by-day"), Set.of(), Set.of(), false, Map.of(), Set.of(), false);
+    private static final JobTopics JOIN = new JobTopics(
+            Set.of("shop.lines"), List.of(), Set.of("joined"), Set.of(), Set.of(), false, Map.of(), Set.of(), false);
 
     private static final JobTopics ENRICH = new JobTopics(
             Set.of("orders"),

@@ -39,10 +39,6 @@ public final class RestClient {
     private final String loginRefusal;
     private @Nullable Boolean millrace;
 
-    public RestClient(String url) {
-        this(url, LoginFile.NONE);
-    }
-
     /** Creates a client for an address that the user has chosen. */
     public RestClient(String url, LoginFile login) {
         this(url, login.http(url, true));

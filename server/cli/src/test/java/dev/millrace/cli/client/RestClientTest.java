@@ -64,7 +64,8 @@ class RestClientTest {
 
     @Test
     void names_the_remedy_for_each_refusal() {
-        assertThatThrownBy(() -> new RestClient(address).get("/401")).hasMessageContaining("--command-config");
+        assertThatThrownBy(() -> new RestClient(address, LoginFile.NONE).get("/401"))
+                .hasMessageContaining("--command-config");
         assertThatThrownBy(() -> new RestClient(address, login).get("/401"))
                 .hasMessageContainingAll("refuses the login", "ann.properties");
         assertThatThrownBy(() -> new RestClient(address, login).get("/403")).hasMessage("ann lacks the role");
@@ -87,7 +88,7 @@ class RestClientTest {
                     exchange.getResponseBody().write(answer.getBytes(UTF_8));
                 }
             });
-            var operations = new OperationClient(new RestClient(address));
+            var operations = new OperationClient(new RestClient(address, LoginFile.NONE));
 
             assertThatThrownBy(() -> operations.running("shop"))
                     .hasMessageContaining(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.main.Millrace;
@@ -61,7 +62,7 @@ class DeployCommandsTest {
                         "connect.value.converter",
                         "org.apache.kafka.connect.storage.StringConverter"),
                 Map.of()));
-        client = new RestClient(server.httpAddress().orElseThrow());
+        client = new RestClient(server.httpAddress().orElseThrow(), LoginFile.NONE);
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", server.bootstrapServers()),
                 new StringSerializer(),

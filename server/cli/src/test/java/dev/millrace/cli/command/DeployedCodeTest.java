@@ -3,6 +3,7 @@ package dev.millrace.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.connect.worker.code.CodeCache;
@@ -145,7 +146,7 @@ class DeployedCodeTest {
         run(0, "apply @");
         assertNextCount("1:1");
         assertThat(run(0, "apply @")).contains("no changes");
-        String first = new RestClient(server.httpAddress().orElseThrow())
+        String first = new RestClient(server.httpAddress().orElseThrow(), LoginFile.NONE)
                 .get("/connectors/shop-counts/config")
                 .path("job.code")
                 .asText();

@@ -2,6 +2,7 @@ package dev.millrace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.access.LoginFile;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.server.assembly.MillraceServer;
@@ -55,7 +56,7 @@ record TwoWorkers(MillraceServer first, MillraceServer second) implements AutoCl
     }
 
     static RestClient client(MillraceServer worker) {
-        return new RestClient(worker.httpAddress().orElseThrow());
+        return new RestClient(worker.httpAddress().orElseThrow(), LoginFile.NONE);
     }
 
     @Override

@@ -33,7 +33,10 @@ class RunServerConfigTest {
                 Map.of(),
                 new Pipeline.Errors(false, List.of()),
                 List.of(),
-                new Places(Path.of("pipeline.yaml"), Map.of()));
+                new Places(Path.of("pipeline.yaml"), Map.of()),
+                Pipeline.ShortForm.NONE,
+                null,
+                Pipeline.Parallelism.ONE);
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(
                         options, PipelinePart.of(pipeline, Set.of(), Descriptions.NONE), Path.of("/data"), untilDone)

@@ -27,7 +27,10 @@ class SummaryTest {
                 Map.of(),
                 new Pipeline.Errors(true, List.of("bad")),
                 List.of(show),
-                new Places(Path.of("pipeline.yaml"), Map.of()));
+                new Places(Path.of("pipeline.yaml"), Map.of()),
+                Pipeline.ShortForm.NONE,
+                null,
+                Pipeline.Parallelism.ONE);
     }
 
     private static RunReport summary(Pipeline pipeline, boolean through) {
@@ -39,10 +42,19 @@ class SummaryTest {
                         1.25,
                         List.of(
                                 new Account(
-                                        "files", Account.Kind.SOURCE, 1_234, 1_230, 1, 3, List.of("check the zone")),
+                                        "files",
+                                        Account.Kind.SOURCE,
+                                        1_234,
+                                        1_230,
+                                        1,
+                                        3,
+                                        List.of("check the zone"),
+                                        0,
+                                        0,
+                                        0),
                                 new Account("counts", Account.Kind.JOB, 5, 8, 3, 0, List.of(), 0, 1, 0),
-                                new Account("total", Account.Kind.JOB, 1, 1, 0, 0, List.of()),
-                                new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of())),
+                                new Account("total", Account.Kind.JOB, 1, 1, 0, 0, List.of(), 0, 0, 0),
+                                new Account("table", Account.Kind.SINK, 8, 6, 2, 0, List.of(), 0, 0, 0)),
                         Map.of("bad", 3L),
                         Map.of("no time", 2L, "too short\n\u001b[2J", 1L),
                         List.of(),

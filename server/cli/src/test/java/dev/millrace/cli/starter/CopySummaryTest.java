@@ -22,8 +22,9 @@ class CopySummaryTest {
     void has_the_outcome_the_warnings_and_the_data_folder(
             boolean through, boolean stopped, long written, long filtered, String outcome) {
         List<Account> parts = List.of(
-                new Account("a", Account.Kind.SOURCE, written + filtered, written, filtered, 0, List.of("late")),
-                new Account("b", Account.Kind.SINK, written, written, 0, 0, List.of()));
+                new Account(
+                        "a", Account.Kind.SOURCE, written + filtered, written, filtered, 0, List.of("late"), 0, 0, 0),
+                new Account("b", Account.Kind.SINK, written, written, 0, 0, List.of(), 0, 0, 0));
         var report = new RunReport(
                 "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());
 
@@ -33,7 +34,7 @@ class CopySummaryTest {
 
     @Test
     void says_that_no_rows_are_new_only_without_a_warning() {
-        List<Account> parts = List.of(new Account("a", Account.Kind.SOURCE, 0, 0, 0, 0, List.of()));
+        List<Account> parts = List.of(new Account("a", Account.Kind.SOURCE, 0, 0, 0, 0, List.of(), 0, 0, 0));
         var report = new RunReport("copy-1", true, false, 2.5, parts, Map.of(), Map.of(), List.of(), "", "", List.of());
 
         assertThat(CopySummary.lines(report, false)).startsWith("No new rows: --fresh reads all rows again");

@@ -40,7 +40,7 @@ public final class Login implements BrokerLogin {
         Optional<HttpRole> role =
                 latest.administrator() || acls == null ? Optional.of(HttpRole.ADMINISTER) : acls.role();
         BrokerLogin login = credential instanceof Credential.Certificate ? null : this;
-        return role.map(granted -> new Caller(latest.principal(), address, granted, acls, login));
+        return role.map(granted -> new Caller(latest.principal(), granted, acls, login));
     }
 
     @Override

@@ -9,6 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +25,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FirstUsersTest {
 
     private static final FirstUsers.User ADA = FirstUsers.User.salted("ada", ScramMechanism.SCRAM_SHA_512, "lovelace");
-    private static final FirstUsers FIRST = new FirstUsers(List.of(ADA), ProcessAcls.figures("User:ada"));
+    private static final FirstUsers FIRST = new FirstUsers(
+            List.of(ADA),
+            List.of(
+                    describe(ResourceType.CLUSTER, Resource.CLUSTER_NAME),
+                    describe(ResourceType.TOPIC, ResourcePattern.WILDCARD_RESOURCE)));
 
     @TempDir
     Path folder;
@@ -48,5 +60,11 @@ class FirstUsersTest {
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(message)
                 .hasMessageNotContaining(ADA.saltedPassword().substring(0, 8));
+    }
+
+    private static AclBinding describe(ResourceType type, String name) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:ada", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
     }
 }

@@ -32,7 +32,6 @@ class RulesTest {
     /** May write all topics but {@code pay}. */
     private static final Caller LOOKER = new Caller(
             ALICE,
-            "10.0.0.1",
             LOOK,
             new PrincipalAcls(
                     ALICE,

@@ -30,10 +30,6 @@ final class Deliveries {
         return failure != null;
     }
 
-    synchronized long acknowledged() {
-        return acknowledged;
-    }
-
     /** @throws UserError with the first failure, and the number of records that the topic has got */
     synchronized Result result(String topic) {
         String count = String.format(Locale.ROOT, "%,d record%s", acknowledged, acknowledged == 1 ? "" : "s");

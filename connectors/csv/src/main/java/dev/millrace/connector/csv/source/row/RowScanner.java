@@ -249,11 +249,6 @@ final class RowScanner {
         return head == null && rowEnd + 1 < limit && buffer[rowEnd] == '\r' && buffer[rowEnd + 1] == '\n';
     }
 
-    /** Returns whether {@link #array()} has only the start of the current row. */
-    boolean isCut() {
-        return head != null;
-    }
-
     /** Returns the position of the current row in the file. */
     long offset() {
         return head == null ? offsetOf(rowStart) : headOffset;

@@ -21,11 +21,7 @@ public record TableStart(char separator, int linesAbove, Map<String, FoundType> 
     private static final String TYPE_OF = "type.";
 
     public TableStart(char separator, int linesAbove) {
-        this(separator, linesAbove, Map.of());
-    }
-
-    public TableStart(char separator, int linesAbove, Map<String, FoundType> types) {
-        this(separator, linesAbove, types, false);
+        this(separator, linesAbove, Map.of(), false);
     }
 
     /** Returns whether the table is plain apart from its types.  */

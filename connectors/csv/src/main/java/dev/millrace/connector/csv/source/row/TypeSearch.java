@@ -75,10 +75,6 @@ public final class TypeSearch {
     /** The length that all values have; 0 if they differ. */
     private int length;
 
-    public TypeSearch(String column, NumberSymbols symbols, Mode mode) {
-        this(column, symbols, mode, false);
-    }
-
     /** @param findsFormat whether numbers may have other separators than these symbols. Those of a key never do */
     public TypeSearch(String column, NumberSymbols symbols, Mode mode, boolean findsFormat) {
         this.mayBeOtherNumbers =

@@ -23,7 +23,7 @@ class TypeSearchTest {
     }
 
     private static String find(String column, String values, NumberSymbols symbols, TypeSearch.Mode mode) {
-        TypeSearch search = new TypeSearch(column, symbols, mode);
+        TypeSearch search = new TypeSearch(column, symbols, mode, false);
         Arrays.stream(values.split("\\|")).forEach(search::add);
         return search.type().toString();
     }
