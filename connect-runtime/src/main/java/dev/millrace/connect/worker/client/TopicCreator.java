@@ -5,7 +5,6 @@ import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicEnsurer;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +19,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -156,15 +154,9 @@ public final class TopicCreator implements TopicEnsurer {
         String topic = String.join(", ", topics);
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             try {
-                Map<TopicPartition, OffsetSpec> partitions = new HashMap<>();
-                for (TopicDescription described :
-                        admin.describeTopics(topics).allTopicNames().get().values()) {
-                    described
-                            .partitions()
-                            .forEach(partition -> partitions.put(
-                                    new TopicPartition(described.name(), partition.partition()), OffsetSpec.latest()));
-                }
-                admin.listOffsets(partitions).all().get();
+                var described = admin.describeTopics(topics).allTopicNames().get();
+                AdminAnswers.offsets(admin, described.values(), OffsetSpec.latest())
+                        .get();
                 return;
             } catch (ExecutionException e) {
                 LOG.debug("Topic {} is not ready yet: {}", topic, e.getMessage());

@@ -3,24 +3,19 @@ package dev.millrace.connector.datagen;
 import dev.millrace.connector.datagen.source.Batches;
 import dev.millrace.connector.datagen.source.DatagenSourceConfig;
 import dev.millrace.connector.datagen.source.Shard;
-import java.util.LinkedHashMap;
+import dev.millrace.connector.support.Gauges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Waits until records are due, and hands them to the worker. */
 public final class DatagenSourceTask extends SourceTask {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DatagenSourceTask.class);
     private static final long WAIT_MS_MAX = 100;
 
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -45,16 +40,8 @@ public final class DatagenSourceTask extends SourceTask {
 
     /** Lets a finite pipeline tell the end from a pause. */
     private void registerMetric() {
-        try {
-            PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null) {
-                metrics.addMetric(
-                        metrics.metricName("caught-up", "1 after the last record, else 0.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (config, nowMs) -> ended ? 1 : 0);
-            }
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.debug("No plugin metrics before Kafka 4.1", e);
-        }
+        Gauges.of(() -> context.pluginMetrics())
+                .add("caught-up", "1 after the last record, else 0.", () -> ended ? 1 : 0);
     }
 
     @Override

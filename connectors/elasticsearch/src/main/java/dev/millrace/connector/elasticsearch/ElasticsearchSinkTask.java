@@ -13,7 +13,6 @@ import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
 import dev.millrace.connector.elasticsearch.task.Warnings;
 import dev.millrace.connector.support.Contact;
 import dev.millrace.rows.connect.ValueText;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -24,16 +23,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes records as documents. {@link #put} returns before they are written; {@link #preCommit} returns the offsets of written
  * records only. After a crash some records are delivered again, which changes nothing in the index.
  */
 public final class ElasticsearchSinkTask extends SinkTask {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchSinkTask.class);
 
     /** Less than the time that workers give a task to stop. */
     private static final long CLOSE_MS = 3_000;
@@ -135,11 +130,7 @@ public final class ElasticsearchSinkTask extends SinkTask {
         }
         awaitWritten(task);
         task.writer().close();
-        try {
-            task.rest().close();
-        } catch (IOException e) {
-            LOG.warn("Client not closed: error={}", e.toString());
-        }
+        task.rest().closeOrWarn();
     }
 
     private static void awaitWritten(Running task) {

@@ -12,7 +12,6 @@ import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.RereadableSource;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,6 @@ import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.util.ConnectorUtils;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads documents of Elasticsearch as records. Each shard of an index is a source partition. Tasks are started again when there are
@@ -40,7 +37,6 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
 
     static final String VERSION = ElasticsearchSinkConnector.VERSION;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchSourceConnector.class);
     private static final long FIRST_LOOKUP_MS = 10_000;
 
     /** The state between start and stop. */
@@ -120,11 +116,7 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
             return;
         }
         connector.monitor().close();
-        try {
-            connector.rest().close();
-        } catch (IOException e) {
-            LOG.warn("Client not closed: error={}", e.toString());
-        }
+        connector.rest().closeOrWarn();
     }
 
     @Override

@@ -12,15 +12,13 @@ import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.connector.support.Gauges;
 import dev.millrace.rows.connect.Mirror;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -90,20 +88,9 @@ public final class ElasticsearchSourceTask extends SourceTask {
     }
 
     private void registerMetrics(ReadingThread reading, String topics) {
-        try {
-            PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null) {
-                metrics.addMetric(
-                        metrics.metricName(
-                                "caught-up", "1 when all shards are read to their end, else 0.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (config, nowMs) -> reading.isCaughtUp() ? 1 : 0);
-                metrics.addMetric(
-                        metrics.metricName("topics", "The topics of a mirror, with commas.", new LinkedHashMap<>()),
-                        (Gauge<String>) (config, nowMs) -> topics);
-            }
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
-        }
+        Gauges gauges = Gauges.of(() -> context.pluginMetrics());
+        gauges.add("caught-up", "1 when all shards are read to their end, else 0.", () -> reading.isCaughtUp() ? 1 : 0);
+        gauges.add("topics", "The topics of a mirror, with commas.", () -> topics);
     }
 
     private ShardReader reader(Shard shard, ElasticsearchSourceConfig config, Rest rest, Warnings warnings) {
@@ -154,10 +141,6 @@ public final class ElasticsearchSourceTask extends SourceTask {
             return;
         }
         task.reading().close();
-        try {
-            task.rest().close();
-        } catch (IOException e) {
-            LOG.warn("Client not closed: error={}", e.toString());
-        }
+        task.rest().closeOrWarn();
     }
 }

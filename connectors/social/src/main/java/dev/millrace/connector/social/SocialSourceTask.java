@@ -10,13 +10,11 @@ import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
 import dev.millrace.connector.support.Contact;
-import java.util.LinkedHashMap;
+import dev.millrace.connector.support.Gauges;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
@@ -86,16 +84,7 @@ public final class SocialSourceTask extends SourceTask {
 
     /** Keeps a finite pipeline from taking a quiet moment for the end. */
     private void registerMetric() {
-        try {
-            PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null) {
-                metrics.addMetric(
-                        metrics.metricName("caught-up", "Always 0: a feed has no end.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (config, nowMs) -> 0);
-            }
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.debug("No plugin metrics before Kafka 4.1", e);
-        }
+        Gauges.of(() -> context.pluginMetrics()).add("caught-up", "Always 0: a feed has no end.", () -> 0);
     }
 
     @Override

@@ -1,13 +1,9 @@
 package dev.millrace.connector.support;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A plugin's contact with its system, as the metrics {@code outage}, {@code waiting-ms} and {@code long-work}. They show a worker the retries and waits
@@ -22,31 +18,17 @@ public final class Contact {
     /**
      * Returns a contact that the worker sees, if it has metrics for plugins.
      *
-     * @param ofContext a lambda; a method reference would fail on an older worker before this call
+     * @param ofContext see {@link Gauges#of}
      */
-    public static Contact shownIn(Supplier<@Nullable PluginMetrics> ofContext) {
+    public static Contact shownIn(Supplier<?> ofContext) {
         var contact = new Contact();
-        PluginMetrics metrics;
-        try {
-            metrics = ofContext.get();
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            return contact; // Workers before Kafka 4.1 have none.
-        }
-        if (metrics != null) {
-            metrics.addMetric(
-                    metrics.metricName("outage", "The error that is being retried, or empty.", new LinkedHashMap<>()),
-                    (Gauge<String>) (config, nowMs) -> contact.outage());
-            metrics.addMetric(
-                    metrics.metricName(
-                            "waiting-ms", "The age of the oldest request without an answer.", new LinkedHashMap<>()),
-                    (Gauge<Long>) (config, nowMs) -> contact.waitingMs());
-            metrics.addMetric(
-                    metrics.metricName(
-                            "long-work",
-                            "1 while a call waits for work that may take hours, else 0.",
-                            new LinkedHashMap<>()),
-                    (Gauge<Integer>) (config, nowMs) -> contact.longWork ? 1 : 0);
-        }
+        Gauges gauges = Gauges.of(ofContext);
+        gauges.add("outage", "The error that is being retried, or empty.", contact::outage);
+        gauges.add("waiting-ms", "The age of the oldest request without an answer.", contact::waitingMs);
+        gauges.add(
+                "long-work",
+                "1 while a call waits for work that may take hours, else 0.",
+                () -> contact.longWork ? 1 : 0);
         return contact;
     }
 

@@ -7,6 +7,7 @@ import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Footprints;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.graph.Part;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,17 +34,9 @@ public record SourceReset(
     private static final Pattern READS_AGAIN =
             Pattern.compile("dev\\.millrace\\.connector\\.(csv|files|jdbc|elasticsearch)\\..*");
 
-    /** Returns whether a source moves or deletes the files that it has read. */
-    public static boolean removesFiles(Map<String, String> config) {
-        String cleanup = config.getOrDefault("cleanup.policy", "").strip();
-        return cleanup.isEmpty()
-                ? !config.getOrDefault("finished.path", "").isBlank()
-                : !cleanup.equalsIgnoreCase("none");
-    }
-
     /** Returns why a source does not have its rows any more; null if it has. */
     public static @Nullable String obstacle(ConnectWorker worker, Map<String, String> config) {
-        if (removesFiles(config)) {
+        if (Part.removesFiles(config)) {
             return "it moves or deletes the files that it has read: put them back, and remove its cleanup.policy and finished.path";
         }
         if (Stream.of("timestamp.initial", "timestamp.initial.ms")

@@ -38,6 +38,11 @@ public interface Command {
         return Option.builder().longOpt(name).desc(description).get();
     }
 
+    /** Returns an option without a value that also has a short name, such as {@code -f}. */
+    static Option flag(char letter, String name, String description) {
+        return new Option(String.valueOf(letter), name, false, description);
+    }
+
     /** Returns the option of commands that can show their changes first. */
     static Option dryRun() {
         return flag("dry-run", "Show the changes, and make none.");

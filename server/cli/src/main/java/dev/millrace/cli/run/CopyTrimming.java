@@ -2,7 +2,7 @@ package dev.millrace.cli.run;
 
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.expiry.Trimming;
-import dev.millrace.pipeline.operate.rewind.SourceReset;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class CopyTrimming implements RunStep {
         if (isWithinOneFile(parts)) {
             return;
         }
-        boolean writesWholeFiles = parts.stream().anyMatch(CopyTrimming::writesWholeFiles);
+        boolean writesWholeFiles = parts.stream().anyMatch(Part::writesWholeFiles);
         if (writesWholeFiles && readsAgain(parts) && begins && trimming == null) {
             note("");
         }
@@ -70,13 +70,7 @@ public final class CopyTrimming implements RunStep {
     }
 
     static boolean readsAgain(Collection<Map<String, String>> parts) {
-        return parts.stream().noneMatch(SourceReset::removesFiles);
-    }
-
-    private static boolean writesWholeFiles(Map<String, String> config) {
-        return Boolean.parseBoolean(config.get("file.replace"))
-                && Stream.of("table.topics", "file.max.bytes", "file.max.records", "flush.size")
-                        .noneMatch(config::containsKey);
+        return parts.stream().noneMatch(Part::removesFiles);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.elasticsearch.client.Response;
 import org.elasticsearch.client.ResponseException;
 import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Sends requests with JSON that the typed client would have to interpret: documents, queries and mappings. Thread-safe. */
 public final class Rest implements Closeable {
@@ -133,5 +134,14 @@ public final class Rest implements Closeable {
     @Override
     public void close() throws IOException {
         client.close();
+    }
+
+    /** Closes the client of a task or connector that stops. */
+    public void closeOrWarn() {
+        try {
+            close();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Rest.class).warn("Client not closed: error={}", e.toString());
+        }
     }
 }

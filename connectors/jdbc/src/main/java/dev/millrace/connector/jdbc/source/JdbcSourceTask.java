@@ -5,9 +5,9 @@ import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.connector.support.Gauges;
 import java.time.InstantSource;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,8 +16,6 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
@@ -98,14 +96,8 @@ public final class JdbcSourceTask extends SourceTask {
     }
 
     private <T> void addMetric(String name, String description, Supplier<T> value) {
-        try {
-            PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null && !queue.isClosed() && metricNames.add(name)) {
-                metrics.addMetric(metrics.metricName(name, description, new LinkedHashMap<>()), (Gauge<T>)
-                        (config, nowMs) -> value.get());
-            }
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
+        if (!queue.isClosed() && metricNames.add(name)) {
+            Gauges.of(() -> context.pluginMetrics()).add(name, description, value);
         }
     }
 

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -44,10 +43,7 @@ public final class ClusterRebalanceCommand extends ClusterCommand {
                         "without", "ID", "Move all replicas off this broker. May be given several times."))
                 .addOption(Command.valued(
                         "throttle", "BYTES", "The limit for copying, per second and broker. Default: none."))
-                .addOption(Option.builder()
-                        .longOpt("dry-run")
-                        .desc("Show the moves and change nothing.")
-                        .get())
+                .addOption(Command.flag("dry-run", "Show the moves and change nothing."))
                 .addOptions(accessOptions());
     }
 

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 
@@ -29,12 +28,7 @@ public final class ClusterStartCommand extends ClusterCommand {
     @Override
     Options ownOptions() {
         return new Options()
-                .addOption(Option.builder("n")
-                        .longOpt("nodes")
-                        .hasArg()
-                        .argName("NUMBER")
-                        .desc("The number of nodes of a new cluster. Default: 3.")
-                        .get())
+                .addOption(Command.valued('n', "nodes", "NUMBER", "The number of nodes of a new cluster. Default: 3."))
                 .addOption(Command.valued(
                         "base-port",
                         "PORT",

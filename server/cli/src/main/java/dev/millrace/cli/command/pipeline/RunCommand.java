@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
@@ -64,28 +63,18 @@ public final class RunCommand implements Command {
                         "Run on this cluster, Millrace or Apache Kafka, instead of a broker inside this process."))
                 .addOption(BrokerOptions.commandConfig())
                 .addOptionGroup(new OptionGroup()
-                        .addOption(Option.builder()
-                                .longOpt("until-done")
-                                .desc("End once the input is through. Default: what the pipeline says.")
-                                .get())
-                        .addOption(Option.builder()
-                                .longOpt("no-until-done")
-                                .desc("Never end by itself.")
-                                .get()))
+                        .addOption(Command.flag(
+                                "until-done", "End once the input is through. Default: what the pipeline says."))
+                        .addOption(Command.flag("no-until-done", "Never end by itself.")))
                 .addOption(
                         Command.valued(
                                 "data",
                                 "FOLDER",
                                 "Where the run keeps its data. Default: a folder under ./data for this pipeline and these settings."))
-                .addOption(Option.builder()
-                        .longOpt("fresh")
-                        .desc("Remove the data folder of an earlier run first.")
-                        .get())
+                .addOption(Command.flag("fresh", "Remove the data folder of an earlier run first."))
                 .addOptions(RunVerification.options())
-                .addOption(Option.builder()
-                        .longOpt("open")
-                        .desc("Open the console in a browser, and keep the server up after the end, until Ctrl-C.")
-                        .get())
+                .addOption(Command.flag(
+                        "open", "Open the console in a browser, and keep the server up after the end, until Ctrl-C."))
                 .addOption(Command.valued(
                         "override",
                         "KEY=VALUE",

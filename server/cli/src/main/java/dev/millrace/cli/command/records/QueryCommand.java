@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -43,10 +42,7 @@ public final class QueryCommand implements Command {
     @Override
     public Options options() {
         Options options = new Options()
-                .addOption(Option.builder("f")
-                        .longOpt("follow")
-                        .desc("Keep the table up to date. Into a pipe, print its changes.")
-                        .get())
+                .addOption(Command.flag('f', "follow", "Keep the table up to date. Into a pipe, print its changes."))
                 .addOption(Command.valued(
                         "table", "TOPIC", "The last record of each key is a row. Default for a compacted topic."))
                 .addOption(Command.valued("events", "TOPIC", "Each record is a row. Default for any other topic."))

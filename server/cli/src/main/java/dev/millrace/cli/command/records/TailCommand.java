@@ -11,7 +11,6 @@ import dev.millrace.operations.records.read.Start;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -62,10 +61,7 @@ public final class TailCommand implements Command {
                                                 "from-time",
                                                 "TIME",
                                                 "Start at a time, such as 2026-03-01T12:00:00Z, a local time or date, or an age such as 15m or 7d.")))
-                .addOption(Option.builder("f")
-                        .longOpt("follow")
-                        .desc("Go on with new records.")
-                        .get())
+                .addOption(Command.flag('f', "follow", "Go on with new records."))
                 .addOption(Command.valued("limit", "COUNT", "End after this many records."))
                 .addOption(Command.valued('p', "partition", "NUMBER", "Read only this partition."))
                 .addOption(Command.valued(

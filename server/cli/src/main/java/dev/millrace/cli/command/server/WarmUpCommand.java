@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -51,10 +50,7 @@ public final class WarmUpCommand implements Command {
     public Options options() {
         return new Options()
                 .addOption(Command.valued("roles", "ROLES", "Those of the server."))
-                .addOption(Option.builder()
-                        .longOpt("pipeline")
-                        .desc("Run a small pipeline on the server.")
-                        .get())
+                .addOption(Command.flag("pipeline", "Run a small pipeline on the server."))
                 .addOption(Command.valued("client", "HOST:PORT", "Be the client of such a server."));
     }
 
