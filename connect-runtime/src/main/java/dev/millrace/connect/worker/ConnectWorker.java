@@ -1,7 +1,6 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.deploy.Problem;
-import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
@@ -20,24 +19,19 @@ import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.TaskInfo;
 import dev.millrace.connect.worker.answer.WorkerHealth;
 import dev.millrace.connect.worker.answer.WorkerProgress;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.Hold;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,6 +154,14 @@ public final class ConnectWorker implements AutoCloseable {
         return new WorkerViews(this);
     }
 
+    private ConfigChanges configs() {
+        return new ConfigChanges(this);
+    }
+
+    private ConnectorControl control() {
+        return new ConnectorControl(this);
+    }
+
     /** See {@link WorkerViews#statusDetails}. Programs that embed a worker call this and the next four views here. */
     public StatusDetails statusDetails(String name) {
         return views().statusDetails(name);
@@ -208,7 +210,7 @@ public final class ConnectWorker implements AutoCloseable {
     }
 
     /** Kafka Connect has several messages for a missing connector, and scripts match them. */
-    private ConnectorPlan plan(String name, String missing) {
+    ConnectorPlan plan(String name, String missing) {
         ConnectorPlan plan = worker().storage().plan().image().connector(name);
         if (plan == null) {
             throw RequestRefusedException.notFound(missing);
@@ -231,10 +233,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Creates a connector. Refused with 400 when the config is invalid, and with 409 when the name exists. */
     public ConnectorInfo create(String name, Map<String, String> connectorConfig, @Nullable TargetState initial) {
-        Map<String, String> stored = toStore(name, connectorConfig);
-        execute(new PlanCommand.CreateConnector(name, stored, initial));
-        ConfigSecrets.of(this).warnIfReadable(stored);
-        return connector(name);
+        return configs().create(name, connectorConfig, initial);
     }
 
     /**
@@ -246,53 +245,12 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Creates or replaces a connector. Refused with 400 when the config is invalid. */
     public Put put(String name, Map<String, String> connectorConfig) {
-        Map<String, String> stored = toStore(name, connectorConfig);
-        boolean created = worker().storage().plan().image().connector(name) == null;
-        try (var mirrors = new MirrorRelease(this, logged -> {})) {
-            mirrors.before(name, stored);
-            execute(new PlanCommand.PutConnector(name, stored));
-        }
-        ConfigSecrets.of(this).warnIfReadable(stored);
-        return new Put(created, connector(name));
+        return configs().put(name, connectorConfig);
     }
 
     /** Changes some settings, and removes those whose value is null (KIP-477). */
     public ConnectorInfo patch(String name, Map<String, @Nullable String> changes) {
-        Map<String, String> patched = new LinkedHashMap<>(plan(name).config());
-        changes.forEach((setting, value) -> {
-            if (value == null) {
-                patched.remove(setting);
-            } else {
-                patched.put(setting, value);
-            }
-        });
-        return put(name, patched).connector();
-    }
-
-    /** Validates a config, and returns its form for the config topic. */
-    private Map<String, String> toStore(String name, Map<String, String> connectorConfig) {
-        Map<String, String> complete = withStoredSecrets(named(name, connectorConfig));
-        ConfigValidator.requireValid(name, worker().validator().validate(complete));
-
-        return ConfigSecrets.of(this).toStore(complete);
-    }
-
-    private Map<String, String> withStoredSecrets(Map<String, String> connectorConfig) {
-        String name = connectorConfig.get(ConnectorDefinition.NAME);
-        ConnectorPlan stored =
-                name == null ? null : worker().storage().plan().image().connector(name);
-        return ConfigSecrets.of(this).withStoredValues(connectorConfig, stored == null ? null : stored.config());
-    }
-
-    private static Map<String, String> named(String name, Map<String, String> connectorConfig) {
-        String inside = connectorConfig.get(ConnectorDefinition.NAME);
-        if (inside != null && !inside.equals(name)) {
-            throw RequestRefusedException.badRequest("Connector name configuration (" + inside
-                    + ") doesn't match connector name in the URL (" + name + ")");
-        }
-        Map<String, String> named = new LinkedHashMap<>(connectorConfig);
-        named.put(ConnectorDefinition.NAME, name);
-        return named;
+        return configs().patch(name, changes);
     }
 
     /**
@@ -354,10 +312,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Deletes a connector, and warns of what a mirror leaves in its database. */
     public void delete(String name, Consumer<Problem> warnings) {
-        try (var mirrors = new MirrorRelease(this, warnings)) {
-            mirrors.before(name, null);
-            execute(new PlanCommand.RemoveConnector(name));
-        }
+        configs().delete(name, warnings);
     }
 
     /** Returns the config as it is stored. {@link ConfigSecrets#shown(Map)} masks its secrets. */
@@ -390,29 +345,16 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Sets the target state. Returns when it is stored; the tasks follow later. */
     public void setTargetState(String name, TargetState target) {
-        catchUp();
-        plan(name, "Unknown connector " + name);
-        execute(new PlanCommand.SetTargetState(name, target));
+        control().setTargetState(name, target);
     }
 
     /** Restarts the connector and, depending on the flags, its tasks (KIP-745). Returns the parts to be restarted. */
     public ConnectorStatus restart(String name, boolean includeTasks, boolean onlyFailed) {
-        var request = new Broadcast.Restart(name, null, includeTasks, onlyFailed);
-        ConnectorStatus status = worker().statuses()
-                .restarting(
-                        request,
-                        type(plan(name, "Unknown connector: " + name).config()).inKafkaConnect());
-        writable().broadcast(request);
-        return status;
+        return control().restart(name, includeTasks, onlyFailed);
     }
 
     public void restart(TaskId id) {
-        if (!plan(id.connector(), "Unknown connector: " + id.connector())
-                .tasks()
-                .contains(id)) {
-            throw RequestRefusedException.notFound("Unknown task: " + id);
-        }
-        writable().broadcast(new Broadcast.Restart(id.connector(), id.task(), true, false));
+        control().restart(id);
     }
 
     public ConnectorOffsets offsets(String name) {
@@ -421,75 +363,31 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Sets offsets of a stopped connector (KIP-875). Returns a message about the result. */
     public String alterOffsets(String name, ConnectorOffsets offsets) {
-        if (offsets.offsets() == null || offsets.offsets().isEmpty()) {
-            throw RequestRefusedException.badRequest(
-                    "Partitions / offsets need to be provided for an alter offsets request");
-        }
-        if (offsets.offsets().stream().anyMatch(Objects::isNull)) {
-            throw RequestRefusedException.badRequest(
-                    "offsets contains null: give each entry a partition and an offset");
-        }
-        return worker().offsetRequests().alter(name, stopped(name).config(), offsets);
+        return control().alterOffsets(name, offsets);
     }
 
     /** Deletes the offsets of a stopped connector (KIP-875). Returns a message about the result. */
     public String resetOffsets(String name) {
-        return worker().offsetRequests().reset(name, stopped(name).config());
+        return control().resetOffsets(name);
     }
 
     /** Waits until the tasks of a stopped connector have ended, so that its offsets are final. */
     public void awaitStopped(String name) {
-        stopped(name);
-    }
-
-    private ConnectorPlan stopped(String name) {
-        ConnectorPlan plan = plan(name);
-        if (type(plan.config()) == ConnectorType.JOB) {
-            throw RequestRefusedException.badRequest(AbstractJobConnector.offsetsRefusal(name));
-        }
-        if (plan.target() != TargetState.STOPPED) {
-            throw RequestRefusedException.badRequest(
-                    "Connectors must be in the STOPPED state before their offsets can be modified. This can be done for the"
-                            + " specified connector by issuing a 'PUT' request to the '/connectors/" + name
-                            + "/stop' endpoint");
-        }
-        worker().awaitTasksEnded(name);
-        return plan;
+        control().stopped(name);
     }
 
     /** Returns the topics that the connector has used since its creation or the last reset (KIP-558). */
     public Set<String> topics(String name) {
-        requireTopicTracking();
-        return worker().storage().statuses().topics(name);
+        return control().topics(name);
     }
 
     public void resetTopics(String name) {
-        requireTopicTracking();
-        if (!config.topicTrackingReset()) {
-            throw new RequestRefusedException(403, "Topic tracking reset is disabled.");
-        }
-        worker().storage().statuses().removeTopics(worker().storage().log(), name);
-    }
-
-    private void requireTopicTracking() {
-        if (!config.topicTracking()) {
-            throw new RequestRefusedException(403, "Topic tracking is disabled.");
-        }
+        control().resetTopics(name);
     }
 
     /** Validates a config. As in {@link #put}, {@code [hidden]} stands for the stored secret. */
     public ConfigValidation validate(Map<String, String> connectorConfig) {
-        return worker().validator().validate(withStoredSecrets(connectorConfig));
-    }
-
-    /** Compares the tables of sources with their readers among these valid configs. See {@link TableCheck#problems}. */
-    public List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
-        return tableCheck().problems(configs, isNew);
-    }
-
-    /** See {@link TableCheck#describe}. */
-    public List<SourceRecord> describeTables(Map<String, String> source) {
-        return tableCheck().describe(source);
+        return configs().validate(connectorConfig);
     }
 
     /** Returns a new check with this worker's plugins and secrets. */

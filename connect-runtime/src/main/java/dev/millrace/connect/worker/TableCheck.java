@@ -121,7 +121,7 @@ public final class TableCheck {
      * @param configs valid ones, by the connector's name
      * @param isNew selects the connectors that don't run yet with their config; a source and a reader that both do are not compared
      */
-    List<Problem> problems(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+    public List<Problem> problems(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
         List<Problem> problems = new ArrayList<>();
         configs.forEach((reader, config) -> {
             try {

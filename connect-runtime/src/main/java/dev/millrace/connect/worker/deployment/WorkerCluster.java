@@ -89,7 +89,7 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
-        return worker.checkTables(configs, isNew);
+        return worker.tableCheck().problems(configs, isNew);
     }
 
     @Override

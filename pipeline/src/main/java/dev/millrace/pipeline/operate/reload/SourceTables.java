@@ -50,7 +50,7 @@ final class SourceTables {
         this.prefix = source.config().getOrDefault("topic.prefix", "").strip();
         this.offsets = worker.offsets(source.connector()).offsets();
         this.topics = new TreeSet<>(source.wiring().outputs());
-        List<SourceRecord> described = worker.describeTables(source.config());
+        List<SourceRecord> described = worker.tableCheck().describe(source.config());
         described.stream().filter(table -> table.keySchema() == null).forEach(table -> keyless.add(table.topic()));
         Set<String> present = described.stream().map(SourceRecord::topic).collect(Collectors.toSet());
         // Without its table, a topic has the last copy of the rows.

@@ -64,7 +64,7 @@ public final class FormerResults {
                 warnings.add(name + " may not get its input again, so the jobs' former rows stay in the targets");
             }
         }
-        mirrors.forEach(mirror -> worker.describeTables(mirror).forEach(table -> written.add(table.topic())));
+        mirrors.forEach(mirror -> worker.tableCheck().describe(mirror).forEach(table -> written.add(table.topic())));
         Set<String> filled = new DeclaredTopics(worker.worker().admin()).withRecords(written::contains);
         for (String name : worker.connectors()) {
             Map<String, String> former = worker.config(name);
