@@ -62,7 +62,7 @@ public final class MavenResolver implements Resolver {
             try {
                 return resolve(request.artifact(), maven.repositorySystem(), session, repositories);
             } catch (RepositoryException e) {
-                throw new UserError(Failures.describe(e, repositories), e);
+                throw new UserError(MavenErrors.describe(e, repositories), e);
             }
         }
     }
@@ -82,7 +82,7 @@ public final class MavenResolver implements Resolver {
         try {
             return new StandaloneStaticRuntime().create(overrides);
         } catch (IllegalStateException e) {
-            throw new UserError(Failures.ofSettings(e, request.settings()), e);
+            throw new UserError(MavenErrors.ofSettings(e, request.settings()), e);
         }
     }
 

@@ -5,7 +5,7 @@ import dev.millrace.connector.csv.sink.CsvSinkFormat;
 import dev.millrace.connector.csv.sink.CsvSinkFormat.Layout;
 import dev.millrace.connector.csv.sink.row.RowFormat;
 import dev.millrace.connector.csv.sink.row.RowPrinter;
-import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.RowParser;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.storage.sink.FileLayout;
@@ -104,11 +104,11 @@ final class CsvDecoder implements RowDecoder {
                 ? mark.length
                 : 0;
         var reader = new RowReader(file.from(start), dialect, BUFFER_BYTES, ROW_BYTES_MAX, start, 0);
-        Row first = sink.hasHeader() ? reader.next(true) : null;
-        if (first instanceof Row.Malformed) {
+        CsvRow first = sink.hasHeader() ? reader.next(true) : null;
+        if (first instanceof CsvRow.Malformed) {
             throw new IOException("the header is malformed");
         }
-        Layout layout = first instanceof Row.Parsed header
+        Layout layout = first instanceof CsvRow.Parsed header
                 ? sink.layout(
                         line(header.text()),
                         ColumnNames.of(Arrays.asList(header.columns())).names())
@@ -123,11 +123,11 @@ final class CsvDecoder implements RowDecoder {
 
             @Override
             public @Nullable Cells next() throws IOException, ValueException {
-                Row row = reader.next(false);
+                CsvRow row = reader.next(false);
                 if (row == null && reader.next(true) != null) {
                     throw new ValueException("is cut off before its line end");
                 }
-                if (row instanceof Row.Parsed parsed) {
+                if (row instanceof CsvRow.Parsed parsed) {
                     text = parsed.text();
                     return named(parsed.columns(), layout);
                 }

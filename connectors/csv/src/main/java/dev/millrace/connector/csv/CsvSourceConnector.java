@@ -2,7 +2,7 @@ package dev.millrace.connector.csv;
 
 import dev.millrace.connector.csv.source.CsvSourceFormat;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.config.Settings;
+import dev.millrace.connector.csv.source.config.CsvSourceSettings;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceTask;
@@ -15,7 +15,7 @@ public final class CsvSourceConnector extends FileSourceConnector {
 
     @Override
     protected ConfigDef definition(Map<String, String> settings) {
-        return Settings.definition(settings);
+        return CsvSourceSettings.definition(settings);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv;
 
 import dev.millrace.connector.contract.SettingsTable;
-import dev.millrace.connector.csv.source.config.Settings;
+import dev.millrace.connector.csv.source.config.CsvSourceSettings;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import java.io.IOException;
@@ -15,7 +15,8 @@ class CsvPageTest {
     void the_page_of_the_source_lists_its_settings() throws IOException {
         SettingsTable.assertUpToDate(
                 Path.of("../../docs/connectors/csv-source.md"),
-                SettingsTable.without(FileSettings.definition(""), Settings.definition(Map.of("fields", "NAME"))));
+                SettingsTable.without(
+                        FileSettings.definition(""), CsvSourceSettings.definition(Map.of("fields", "NAME"))));
     }
 
     @Test

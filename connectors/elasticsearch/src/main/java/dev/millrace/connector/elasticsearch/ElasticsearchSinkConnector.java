@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch;
 
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
-import dev.millrace.connector.elasticsearch.sink.Settings;
+import dev.millrace.connector.elasticsearch.sink.SinkSettings;
 import dev.millrace.connector.elasticsearch.sink.VersionBase;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.verify.IndexTarget;
@@ -33,7 +33,7 @@ public class ElasticsearchSinkConnector extends SinkConnector implements Verifia
     private Map<String, String> properties = Map.of();
 
     public ElasticsearchSinkConnector() {
-        this(Translation.none(Settings.DEFINITION));
+        this(Translation.none(SinkSettings.DEFINITION));
     }
 
     /** Creates a connector that takes the settings of another product's. */

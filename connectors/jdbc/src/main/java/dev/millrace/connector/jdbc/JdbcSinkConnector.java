@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import dev.millrace.connector.jdbc.sink.JdbcTarget;
-import dev.millrace.connector.jdbc.sink.Settings;
 import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.connector.jdbc.sink.SinkSettings;
 import dev.millrace.connector.jdbc.sink.TargetCheck;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.verify.SinkTarget;
@@ -32,7 +32,7 @@ public class JdbcSinkConnector extends SinkConnector implements VerifiableSink {
     private Map<String, String> properties = Map.of();
 
     public JdbcSinkConnector() {
-        this(Translation.none(Settings.DEFINITION));
+        this(Translation.none(SinkSettings.DEFINITION));
     }
 
     /** Creates a connector that takes the settings of another product's. */

@@ -75,7 +75,7 @@ public final class DropKey<R extends ConnectRecord<R>> implements Transformation
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Trans
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

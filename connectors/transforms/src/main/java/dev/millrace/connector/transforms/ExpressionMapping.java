@@ -24,19 +24,19 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public ConfigDef config() {
-        return Settings.withSqlRules(new ConfigDef()
+        return SharedSettings.withSqlRules(new ConfigDef()
                 .define(
                         SET,
                         ConfigDef.Type.STRING,
                         "",
-                        Settings.parsedBy(Assignments::parse),
+                        SharedSettings.parsedBy(Assignments::parse),
                         ConfigDef.Importance.HIGH,
                         "Assignments of the form PATH[: TYPE] = EXPRESSION, on separate lines or separated by semicolons.")
                 .define(
                         REMOVE,
                         ConfigDef.Type.LIST,
                         "",
-                        Settings.parsedBy(RecordPath::ofField),
+                        SharedSettings.parsedBy(RecordPath::ofField),
                         ConfigDef.Importance.MEDIUM,
                         "The paths of the fields and headers to remove."));
     }
@@ -45,7 +45,7 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         steps.clear();
-        boolean sqlRules = config.getBoolean(Settings.SQL_RULES);
+        boolean sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
         boolean describes = "true".equals(settings.get(SCHEMAS_ONLY));
         Assignments.parse(config.getString(SET))
                 .forEach(assignment -> steps.add(record ->
@@ -80,7 +80,7 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

@@ -19,12 +19,12 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
 
     @Override
     public ConfigDef config() {
-        return Settings.withSqlRules(new ConfigDef()
+        return SharedSettings.withSqlRules(new ConfigDef()
                 .define(
                         CONDITION,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        Settings.parsedBy(Expression::condition),
+                        SharedSettings.parsedBy(Expression::condition),
                         ConfigDef.Importance.HIGH,
                         "A CEL expression that is true for the wanted records."));
     }
@@ -33,7 +33,7 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
         condition = Expression.condition(config.getString(CONDITION));
-        sqlRules = config.getBoolean(Settings.SQL_RULES);
+        sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

@@ -35,14 +35,14 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
                         PATH,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        Settings.parsedBy(Nested::path),
+                        SharedSettings.parsedBy(Nested::path),
                         ConfigDef.Importance.HIGH,
                         "The field to transform, such as value.customer.address.")
                 .define(
                         TYPE,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        Settings.parsedBy(this::create),
+                        SharedSettings.parsedBy(this::create),
                         ConfigDef.Importance.HIGH,
                         "The class of a transformation of values. Its settings have the prefix transform.");
     }
@@ -132,7 +132,7 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

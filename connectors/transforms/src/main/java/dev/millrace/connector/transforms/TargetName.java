@@ -34,7 +34,7 @@ public final class TargetName<R extends ConnectRecord<R>> implements Transformat
                         PREFIX,
                         ConfigDef.Type.STRING,
                         "",
-                        Settings.parsedBy(Pattern::compile),
+                        SharedSettings.parsedBy(Pattern::compile),
                         ConfigDef.Importance.HIGH,
                         "A regular expression for the beginning of a topic's name, which is left out.");
     }
@@ -71,7 +71,7 @@ public final class TargetName<R extends ConnectRecord<R>> implements Transformat
 
     @Override
     public String version() {
-        return Settings.VERSION;
+        return SharedSettings.VERSION;
     }
 
     @Override

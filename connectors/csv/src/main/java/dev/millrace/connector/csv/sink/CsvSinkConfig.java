@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.ConfigDef;
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class CsvSinkConfig {
 
-    public static final ConfigDef DEFINITION = Settings.DEFINITION;
+    public static final ConfigDef DEFINITION = CsvSinkSettings.DEFINITION;
 
     private static final Pattern CHARACTER_CODE = Pattern.compile("[0-9]{1,3}");
 
@@ -33,53 +33,56 @@ public final class CsvSinkConfig {
         files = new SinkConfig(settings, ".csv-sink", new Stores(settings, opener));
         format = format(files.zone());
         if (writesByteOrderMark() && !format.charset().name().startsWith("UTF-")) {
-            throw new SettingException(Settings.BYTE_ORDER_MARK, "only Unicode has one: set csv.file.charset=UTF-8");
+            throw new SettingException(
+                    CsvSinkSettings.BYTE_ORDER_MARK, "only Unicode has one: set csv.file.charset=UTF-8");
         }
     }
 
     private RowFormat format(ZoneId zone) {
         CsvDialect dialect = dialect();
-        String nullText = settings.getString(Settings.NULL_VALUE);
+        String nullText = settings.getString(CsvSinkSettings.NULL_VALUE);
         if (nullText.chars()
                 .anyMatch(c -> c == dialect.separator() || c == dialect.quote() || c == '\n' || c == '\r')) {
-            throw new SettingException(Settings.NULL_VALUE, "must be without separators, quotes and line ends");
+            throw new SettingException(CsvSinkSettings.NULL_VALUE, "must be without separators, quotes and line ends");
         }
         if (!RowPrinter.survives(nullText, dialect.charset())) {
-            throw new SettingException(Settings.NULL_VALUE, "has a character that " + dialect.charset() + " lacks");
+            throw new SettingException(
+                    CsvSinkSettings.NULL_VALUE, "has a character that " + dialect.charset() + " lacks");
         }
         return new RowFormat(
                 dialect.separator(),
                 (char) dialect.quote(),
-                RowFormat.Quotes.valueOf(choice(Settings.QUOTE_MODE)),
-                choice(Settings.LINE_END).equals("CRLF") ? "\r\n" : "\n",
+                RowFormat.Quotes.valueOf(choice(CsvSinkSettings.QUOTE_MODE)),
+                choice(CsvSinkSettings.LINE_END).equals("CRLF") ? "\r\n" : "\n",
                 dialect.charset(),
                 nullText,
-                settings.getBoolean(Settings.KEEP_FORMULAS),
+                settings.getBoolean(CsvSinkSettings.KEEP_FORMULAS),
                 zone);
     }
 
     /** Returns a dialect that the CSV source can read. */
     private CsvDialect dialect() {
-        String name = settings.getString(Settings.CHARSET);
+        String name = settings.getString(CsvSinkSettings.CHARSET);
         Charset charset;
         try {
             charset = Charset.forName(name);
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    Settings.CHARSET, "no charset '" + name + "'; well-known ones are UTF-8 and windows-1252");
+                    CsvSinkSettings.CHARSET, "no charset '" + name + "'; well-known ones are UTF-8 and windows-1252");
         }
         // Java would write a byte order mark before each row.
         charset = charset.equals(StandardCharsets.UTF_16) ? StandardCharsets.UTF_16BE : charset;
         try {
             return new CsvDialect(
-                    character(Settings.SEPARATOR),
-                    character(Settings.QUOTE),
+                    character(CsvSinkSettings.SEPARATOR),
+                    character(CsvSinkSettings.QUOTE),
                     CsvDialect.NONE,
                     charset,
                     CsvDialect.NullIndicator.NEITHER);
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            throw new SettingException(reason.startsWith("charset") ? Settings.CHARSET : Settings.SEPARATOR, reason);
+            throw new SettingException(
+                    reason.startsWith("charset") ? CsvSinkSettings.CHARSET : CsvSinkSettings.SEPARATOR, reason);
         }
     }
 
@@ -108,10 +111,10 @@ public final class CsvSinkConfig {
     }
 
     boolean hasHeader() {
-        return settings.getBoolean(Settings.HEADER);
+        return settings.getBoolean(CsvSinkSettings.HEADER);
     }
 
     boolean writesByteOrderMark() {
-        return settings.getBoolean(Settings.BYTE_ORDER_MARK);
+        return settings.getBoolean(CsvSinkSettings.BYTE_ORDER_MARK);
     }
 }

@@ -1,9 +1,9 @@
 package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
+import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.NumberFormats;
-import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.file.FileBytes;
@@ -84,10 +84,10 @@ record ColumnTypes(Map<String, FoundType> types, Map<String, List<String>> numbe
         String nullText = config.nullText();
         long end = reader.offset() + SAMPLE_BYTES_MAX;
         int rows = 0;
-        for (Row row = reader.next(endIsFinal);
+        for (CsvRow row = reader.next(endIsFinal);
                 row != null && rows++ < SAMPLE_ROWS_MAX && reader.offset() < end;
                 row = reader.next(endIsFinal)) {
-            if (row instanceof Row.Parsed parsed) {
+            if (row instanceof CsvRow.Parsed parsed) {
                 String[] cells = parsed.columns();
                 for (int i = 0; i < Math.min(cells.length, values.size()); i++) {
                     if (cells[i] != null && !cells[i].equals(nullText)) {

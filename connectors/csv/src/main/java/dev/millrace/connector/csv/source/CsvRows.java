@@ -2,8 +2,8 @@ package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.row.Cells;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.FoundType;
-import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.storage.source.config.FileRanges;
 import dev.millrace.connector.storage.source.format.RecordShape;
@@ -52,12 +52,12 @@ public final class CsvRows implements RowCursor {
     public Struct value() throws MalformedRowException {
         Cells cells = reader.cells();
         if (cells == null) {
-            throw new MalformedRowException(((Row.Malformed) reader.row()).reason());
+            throw new MalformedRowException(((CsvRow.Malformed) reader.row()).reason());
         }
         try {
             return table.shape().value(cells, warnings);
         } catch (MalformedRowException e) {
-            FileTable wider = growth.toHold(table, (Row.Parsed) reader.row());
+            FileTable wider = growth.toHold(table, (CsvRow.Parsed) reader.row());
             if (wider == null) {
                 throw e;
             }

@@ -2,7 +2,7 @@ package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.row.Row;
+import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TableStart;
@@ -68,13 +68,13 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
         long linesBefore = reader.linesBefore();
         ColumnNames columns;
         if (config.header().needsFirstRow()) {
-            Row first = reader.next(endIsFinal);
+            CsvRow first = reader.next(endIsFinal);
             if (first == null) {
                 return null;
             }
-            if (!(first instanceof Row.Parsed parsed)) {
+            if (!(first instanceof CsvRow.Parsed parsed)) {
                 throw new ConnectException(path + ":" + first.line() + ": the header can't be read: "
-                        + ((Row.Malformed) first).reason() + "; see the csv.* settings");
+                        + ((CsvRow.Malformed) first).reason() + "; see the csv.* settings");
             }
             if (parsed.columns().length > COLUMNS_MAX) {
                 throw new ConnectException(path + ":" + first.line() + ": the first row has more than " + COLUMNS_MAX

@@ -2,9 +2,9 @@ package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
+import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.NumberFormats;
-import dev.millrace.connector.csv.source.row.Row;
 import dev.millrace.connector.csv.source.row.TypeSearch;
 import dev.millrace.connector.storage.source.config.MalformedRows;
 import dev.millrace.connector.storage.store.Location;
@@ -19,7 +19,7 @@ record TypeGrowth(Location file, CsvSourceConfig config, TopicTypes topic, Colum
 
     /** Returns the table with types that hold the row; null if that is malformed in any case. */
     @Nullable
-    FileTable toHold(FileTable narrow, Row.Parsed row) {
+    FileTable toHold(FileTable narrow, CsvRow.Parsed row) {
         if (!config.findsExactTypes() || !narrow.header().columns().fits(row.columns())) {
             return null;
         }

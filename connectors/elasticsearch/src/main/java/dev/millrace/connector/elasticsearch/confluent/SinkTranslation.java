@@ -1,6 +1,6 @@
 package dev.millrace.connector.elasticsearch.confluent;
 
-import dev.millrace.connector.elasticsearch.sink.Settings;
+import dev.millrace.connector.elasticsearch.sink.SinkSettings;
 import dev.millrace.connector.support.ForeignSettings;
 import dev.millrace.connector.support.SettingException;
 import java.util.List;
@@ -24,7 +24,7 @@ final class SinkTranslation {
     private static final String BULK_BYTES = "bulk.size.bytes";
     private static final String IN_FLIGHT = "max.in.flight.requests";
 
-    private static final ForeignSettings SETTINGS = ConnectionTranslation.define(Settings.DEFINITION)
+    private static final ForeignSettings SETTINGS = ConnectionTranslation.define(SinkSettings.DEFINITION)
             .withDefault("logical.types", "encoded")
             .withDefault("data.stream.namespace", "${topic}")
             .withoutEffect("auto.create.indices.at.start", "log.sensitive.data")
@@ -50,7 +50,7 @@ final class SinkTranslation {
             .define(
                     BULK_BYTES,
                     ConfigDef.Type.LONG,
-                    Settings.DEFINITION.defaultValues().get(BULK_BYTES),
+                    SinkSettings.DEFINITION.defaultValues().get(BULK_BYTES),
                     ConfigDef.Range.atLeast(-1),
                     "The largest size of a bulk request in bytes; -1 and 0 are the default.")
             .define(
@@ -58,7 +58,8 @@ final class SinkTranslation {
                     ConfigDef.Type.INT,
                     5,
                     ConfigDef.Range.atLeast(1),
-                    "The number of bulk requests at the same time, of which " + Settings.IN_FLIGHT_MAX + " are used.");
+                    "The number of bulk requests at the same time, of which " + SinkSettings.IN_FLIGHT_MAX
+                            + " are used.");
 
     static final ConfigDef DEFINITION = SETTINGS.definition();
 
@@ -75,7 +76,7 @@ final class SinkTranslation {
         if (given.getLong(BULK_BYTES) < 1) {
             own.remove(BULK_BYTES);
         }
-        own.put(IN_FLIGHT, String.valueOf(Math.min(given.getInt(IN_FLIGHT), Settings.IN_FLIGHT_MAX)));
+        own.put(IN_FLIGHT, String.valueOf(Math.min(given.getInt(IN_FLIGHT), SinkSettings.IN_FLIGHT_MAX)));
         return own;
     }
 

@@ -47,7 +47,7 @@ public final class ElasticsearchSinkConfig {
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
     public ElasticsearchSinkConfig(Map<String, String> properties) {
-        settings = new AbstractConfig(Settings.DEFINITION, properties, false);
+        settings = new AbstractConfig(SinkSettings.DEFINITION, properties, false);
         connector = Objects.requireNonNullElse(properties.get("name"), "elasticsearch-sink");
         connection = new ConnectionConfig(settings);
         external = ExternalResources.of(settings, Objects.requireNonNullElse(properties.get("topics"), ""));
@@ -56,31 +56,33 @@ public final class ElasticsearchSinkConfig {
     }
 
     private ChangeMaker.Rules documents() {
-        String stream = choice(Settings.DATA_STREAM_TYPE);
+        String stream = choice(SinkSettings.DATA_STREAM_TYPE);
         boolean namesDataStream = !stream.equals("NONE");
         boolean toDataStream = namesDataStream || external.areDataStreams();
         if (namesDataStream && !external.byTopic().isEmpty()) {
             throw new SettingException(
-                    Settings.DATA_STREAM_TYPE, "set either " + Settings.EXTERNAL_MAPPING + " or a data stream's type");
+                    SinkSettings.DATA_STREAM_TYPE,
+                    "set either " + SinkSettings.EXTERNAL_MAPPING + " or a data stream's type");
         }
-        boolean upserts = choice(Settings.WRITE_METHOD).equals("UPSERT");
+        boolean upserts = choice(SinkSettings.WRITE_METHOD).equals("UPSERT");
         if (upserts && toDataStream) {
-            throw new SettingException(Settings.WRITE_METHOD, "a data stream accepts new documents only: set insert");
+            throw new SettingException(
+                    SinkSettings.WRITE_METHOD, "a data stream accepts new documents only: set insert");
         }
-        String versionHeader = text(Settings.VERSION_HEADER);
+        String versionHeader = text(SinkSettings.VERSION_HEADER);
         if (upserts && versionHeader != null) {
-            throw new SettingException(Settings.VERSION_HEADER, "versions need write.method=insert");
+            throw new SettingException(SinkSettings.VERSION_HEADER, "versions need write.method=insert");
         }
         return new ChangeMaker.Rules(
                 indexName(namesDataStream ? stream : null),
-                settings.getBoolean(Settings.KEY_IGNORE) || toDataStream,
-                Set.copyOf(settings.getList(Settings.KEY_IGNORE_TOPICS)),
-                settings.getBoolean(Settings.KEY_REQUIRED),
-                settings.getBoolean(Settings.GENERATED_IDS),
+                settings.getBoolean(SinkSettings.KEY_IGNORE) || toDataStream,
+                Set.copyOf(settings.getList(SinkSettings.KEY_IGNORE_TOPICS)),
+                settings.getBoolean(SinkSettings.KEY_REQUIRED),
+                settings.getBoolean(SinkSettings.GENERATED_IDS),
                 upserts,
-                NullValues.valueOf(choice(Settings.NULL_VALUES)),
+                NullValues.valueOf(choice(SinkSettings.NULL_VALUES)),
                 toDataStream,
-                text(Settings.DATA_STREAM_TIMESTAMP),
+                text(SinkSettings.DATA_STREAM_TIMESTAMP),
                 versionHeader);
     }
 
@@ -90,12 +92,12 @@ public final class ElasticsearchSinkConfig {
             return IndexName.ofTopics(external.byTopic());
         }
         return streamType == null
-                ? indexName(Settings.INDEX, settings.getString(Settings.INDEX))
-                        .except(ExternalResources.byTopic(settings, Settings.INDEX_MAPPING))
+                ? indexName(SinkSettings.INDEX, settings.getString(SinkSettings.INDEX))
+                        .except(ExternalResources.byTopic(settings, SinkSettings.INDEX_MAPPING))
                 : indexName(
-                        Settings.DATA_STREAM_DATASET,
-                        streamType + "-" + settings.getString(Settings.DATA_STREAM_DATASET) + "-"
-                                + settings.getString(Settings.DATA_STREAM_NAMESPACE));
+                        SinkSettings.DATA_STREAM_DATASET,
+                        streamType + "-" + settings.getString(SinkSettings.DATA_STREAM_DATASET) + "-"
+                                + settings.getString(SinkSettings.DATA_STREAM_NAMESPACE));
     }
 
     private static IndexName indexName(String setting, String format) {
@@ -122,7 +124,7 @@ public final class ElasticsearchSinkConfig {
     public boolean needsTopics() {
         return documents.versionHeader() != null
                 || (documents.toDataStream() && documents.timestampField() == null)
-                || Stream.of(Settings.INDEX, Settings.DATA_STREAM_DATASET, Settings.DATA_STREAM_NAMESPACE)
+                || Stream.of(SinkSettings.INDEX, SinkSettings.DATA_STREAM_DATASET, SinkSettings.DATA_STREAM_NAMESPACE)
                         .anyMatch(name -> String.valueOf(text(name)).contains("${timestamp"));
     }
 
@@ -133,37 +135,37 @@ public final class ElasticsearchSinkConfig {
 
     /** Returns the test for topics whose new fields are left to Elasticsearch. */
     Predicate<String> ignoresSchema() {
-        if (Boolean.parseBoolean(text(Settings.SCHEMA_IGNORE))) {
+        if (Boolean.parseBoolean(text(SinkSettings.SCHEMA_IGNORE))) {
             return topic -> true;
         }
-        String topics = Objects.requireNonNullElse(text(Settings.SCHEMA_IGNORE_TOPICS), "");
+        String topics = Objects.requireNonNullElse(text(SinkSettings.SCHEMA_IGNORE_TOPICS), "");
         return List.of(topics.split("\\s*,\\s*"))::contains;
     }
 
     public Malformed malformed() {
-        return Malformed.valueOf(choice(Settings.MALFORMED));
+        return Malformed.valueOf(choice(SinkSettings.MALFORMED));
     }
 
     /** Returns the reaction to a record that lacks its value, id, version or index. */
     public Malformed invalid() {
-        return text(Settings.INVALID) == null ? malformed() : Malformed.valueOf(choice(Settings.INVALID));
+        return text(SinkSettings.INVALID) == null ? malformed() : Malformed.valueOf(choice(SinkSettings.INVALID));
     }
 
     DocumentJson.Forms forms() {
         return new DocumentJson.Forms(
-                settings.getBoolean(Settings.COMPACT_MAPS),
-                choice(Settings.LOGICAL_TYPES).equals("ENCODED"));
+                settings.getBoolean(SinkSettings.COMPACT_MAPS),
+                choice(SinkSettings.LOGICAL_TYPES).equals("ENCODED"));
     }
 
     public Bulk bulk() {
         return new Bulk(
-                settings.getInt(Settings.BATCH_SIZE),
-                settings.getLong(Settings.BULK_BYTES),
-                settings.getLong(Settings.LINGER_MS),
-                settings.getInt(Settings.IN_FLIGHT),
-                settings.getInt(Settings.BUFFERED),
+                settings.getInt(SinkSettings.BATCH_SIZE),
+                settings.getLong(SinkSettings.BULK_BYTES),
+                settings.getLong(SinkSettings.LINGER_MS),
+                settings.getInt(SinkSettings.IN_FLIGHT),
+                settings.getInt(SinkSettings.BUFFERED),
                 bufferedBytes,
-                settings.getLong(Settings.FLUSH_TIMEOUT_MS));
+                settings.getLong(SinkSettings.FLUSH_TIMEOUT_MS));
     }
 
     private @Nullable String text(String name) {

@@ -21,14 +21,14 @@ record ExternalResources(Map<String, String> byTopic, boolean areAliases, boolea
      * @throws SettingException when they don't fit each other
      */
     static ExternalResources of(AbstractConfig settings, String topics) {
-        String usage = settings.getString(Settings.EXTERNAL_USAGE).toUpperCase(Locale.ROOT);
-        Map<String, String> byTopic = byTopic(settings, Settings.EXTERNAL_MAPPING);
+        String usage = settings.getString(SinkSettings.EXTERNAL_USAGE).toUpperCase(Locale.ROOT);
+        Map<String, String> byTopic = byTopic(settings, SinkSettings.EXTERNAL_MAPPING);
         if (usage.equals("DISABLED") != byTopic.isEmpty()) {
             throw byTopic.isEmpty()
                     ? new SettingException(
-                            Settings.EXTERNAL_MAPPING, "name the target of each topic, such as orders:shop-orders")
+                            SinkSettings.EXTERNAL_MAPPING, "name the target of each topic, such as orders:shop-orders")
                     : new SettingException(
-                            Settings.EXTERNAL_USAGE, "set index, datastream, alias_index or alias_datastream");
+                            SinkSettings.EXTERNAL_USAGE, "set index, datastream, alias_index or alias_datastream");
         }
         if (!byTopic.isEmpty()) {
             Arrays.stream(topics.split(","))
@@ -36,7 +36,7 @@ record ExternalResources(Map<String, String> byTopic, boolean areAliases, boolea
                     .filter(topic -> !topic.isEmpty() && !byTopic.containsKey(topic))
                     .findFirst()
                     .ifPresent(topic -> {
-                        throw new SettingException(Settings.EXTERNAL_MAPPING, "add the target of topic " + topic);
+                        throw new SettingException(SinkSettings.EXTERNAL_MAPPING, "add the target of topic " + topic);
                     });
         }
         return new ExternalResources(byTopic, usage.startsWith("ALIAS"), usage.endsWith("DATASTREAM"));

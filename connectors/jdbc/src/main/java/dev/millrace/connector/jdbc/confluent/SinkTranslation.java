@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.sink.Settings;
+import dev.millrace.connector.jdbc.sink.SinkSettings;
 import dev.millrace.connector.support.ForeignSettings;
 import dev.millrace.connector.support.SettingException;
 import java.time.Instant;
@@ -21,7 +21,7 @@ final class SinkTranslation {
     private static final String BATCH_SIZE = "batch.size";
     private static final Pattern QUOTED = Pattern.compile("([\"`])(.*?)\\1");
 
-    private static final ForeignSettings SETTINGS = ConnectionTranslation.define(Settings.DEFINITION)
+    private static final ForeignSettings SETTINGS = ConnectionTranslation.define(SinkSettings.DEFINITION)
             .withDefault("string.output.value.column.name", "record_value")
             .withDefault(SPLIT, "true")
             .without("topics.to.tables.mapping", "table.name.normalize")
@@ -33,7 +33,7 @@ final class SinkTranslation {
             .define(
                     BATCH_SIZE,
                     ConfigDef.Type.INT,
-                    Settings.DEFINITION.defaultValues().get(BATCH_SIZE),
+                    SinkSettings.DEFINITION.defaultValues().get(BATCH_SIZE),
                     ConfigDef.Range.atLeast(0),
                     "The largest number of rows sent to the database at once; 0 is 1.")
             .define(

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
@@ -37,14 +37,14 @@ record CascadingKeys(Database database, Dialect dialect, List<ForeignKey> keys) 
     }
 
     /** Returns a table that refers to a row of the widened target. */
-    Optional<TableName> childOf(Row row) {
+    Optional<TableName> childOf(SinkRow row) {
         return keys.stream()
                 .filter(key -> refersTo(key, row))
                 .map(ForeignKey::child)
                 .findFirst();
     }
 
-    private boolean refersTo(ForeignKey key, Row row) {
+    private boolean refersTo(ForeignKey key, SinkRow row) {
         Key parent = row.valuesOf(key.parentColumns());
         return parent != null
                 && database.call(handle ->

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
@@ -29,7 +29,7 @@ final class DeletesByValues {
         this.dialect = dialect;
     }
 
-    void delete(Connection connection, Row row) throws SQLException {
+    void delete(Connection connection, SinkRow row) throws SQLException {
         TableName table = row.target().table();
         StringJoiner condition = new StringJoiner(" AND ");
         List<Object> values = new ArrayList<>();

@@ -3,9 +3,9 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.ExpectedRows;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
-import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.ColumnType;
@@ -53,7 +53,7 @@ final class JdbcRepair implements TargetRepair {
 
     private final Map<String, Removals> removals = new LinkedHashMap<>();
 
-    private final List<Row> batch = new ArrayList<>();
+    private final List<SinkRow> batch = new ArrayList<>();
     private final Set<String> reasons = new LinkedHashSet<>();
     private int removalCount;
     private boolean hasAdded;
@@ -115,8 +115,8 @@ final class JdbcRepair implements TargetRepair {
     /** Equal rows go first, since a table may have a key twice. Returns whether the scan has met all wanted rows. */
     private boolean removeSome(Target target, Removals wanted) {
         var layout = new TargetRow.Layout("", target.names(), target.keys());
-        List<Row> found = new ArrayList<>();
-        List<Map.Entry<TargetRow, Row>> sameKeys = new ArrayList<>();
+        List<SinkRow> found = new ArrayList<>();
+        List<Map.Entry<TargetRow, SinkRow>> sameKeys = new ArrayList<>();
         int count = 0;
         var cascades = CascadingKeys.to(target.table(), database, config.dialect());
         Target scanned = cascades.widen(target);
@@ -135,7 +135,8 @@ final class JdbcRepair implements TargetRepair {
                     if (!isEqual && !(isByKey(target.keys()) && wanted.hasKey(row))) {
                         continue;
                     }
-                    Optional<TableName> child = cascades.childOf(new Row(Row.Action.DELETE, scanned, values, null));
+                    Optional<TableName> child =
+                            cascades.childOf(new SinkRow(SinkRow.Action.DELETE, scanned, values, null));
                     if (child.isPresent()) {
                         refuse(() -> "deleting a row of table " + target.table() + " would change the rows of "
                                 + child.get() + " that refer to it: delete those first");
@@ -158,7 +159,7 @@ final class JdbcRepair implements TargetRepair {
     }
 
     /** MySQL may compare a number with text as floats, which would also meet its neighbours. */
-    private Row delete(Target finder, @Nullable Object[] row, int from) {
+    private SinkRow delete(Target finder, @Nullable Object[] row, int from) {
         @Nullable
         Object[] values = Arrays.copyOfRange(row, from, from + finder.columns().size());
         for (int i = 0; i < values.length && config.dialect() instanceof MySqlDialect; i++) {
@@ -167,7 +168,7 @@ final class JdbcRepair implements TargetRepair {
                 values[i] = new BigDecimal(text);
             }
         }
-        return new Row(Row.Action.DELETE, finder, values, null);
+        return new SinkRow(SinkRow.Action.DELETE, finder, values, null);
     }
 
     /** Returns the columns by which a row is deleted. */
@@ -206,8 +207,8 @@ final class JdbcRepair implements TargetRepair {
 
     private void make(SinkRecord record) {
         try {
-            Row row = maker.make(record);
-            batch.add(row.action() == Row.Action.INSERT ? row.as(actionOf(record, row)) : row);
+            SinkRow row = maker.make(record);
+            batch.add(row.action() == SinkRow.Action.INSERT ? row.as(actionOf(record, row)) : row);
             batchBytes += row.heapBytes();
         } catch (RowException e) {
             writeBatch();
@@ -222,14 +223,14 @@ final class JdbcRepair implements TargetRepair {
     }
 
     /** An update keeps the columns of others, and the rows that refer to this one. */
-    private Row.Action actionOf(SinkRecord record, Row inserted) throws RowException {
+    private SinkRow.Action actionOf(SinkRecord record, SinkRow inserted) throws RowException {
         if (isByKey(inserted.target().keys())) {
-            return Row.Action.UPSERT;
+            return SinkRow.Action.UPSERT;
         }
         Removals wrong = removals.get(inserted.target().table().toString());
         return wrong != null && inserted.key() != null && wrong.takeKey(expected.of(record))
-                ? Row.Action.UPDATE
-                : Row.Action.INSERT;
+                ? SinkRow.Action.UPDATE
+                : SinkRow.Action.INSERT;
     }
 
     private void writeBatch() {
@@ -238,7 +239,7 @@ final class JdbcRepair implements TargetRepair {
         batchBytes = 0;
     }
 
-    private void write(List<Row> rows, boolean deletes) {
+    private void write(List<SinkRow> rows, boolean deletes) {
         Transactions.Refusal refusal = rows.isEmpty() ? null : transactions.write(handle -> {}, rows, true);
         if (refusal == null) {
             return;

@@ -4,9 +4,9 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
-import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowIdentity;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.TableNames;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
@@ -49,44 +49,45 @@ public final class JdbcSinkConfig {
      * @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy
      */
     public JdbcSinkConfig(Map<String, String> properties) {
-        this.settings = new AbstractConfig(Settings.DEFINITION, properties, false);
-        this.connector = properties.getOrDefault(Settings.NAME, "");
+        this.settings = new AbstractConfig(SinkSettings.DEFINITION, properties, false);
+        this.connector = properties.getOrDefault(SinkSettings.NAME, "");
         this.connection = new ConnectionConfig(settings);
         this.rules = new RowRules(
                 tableNames(),
                 primaryKey(),
                 new RowRules.Fields(
-                        Set.copyOf(settings.getList(Settings.FIELDS_WHITELIST)),
+                        Set.copyOf(settings.getList(SinkSettings.FIELDS_WHITELIST)),
                         declared(),
-                        settings.getString(Settings.VALUE_COLUMN),
-                        settings.getBoolean(Settings.NULL_DEFAULT),
-                        settings.getBoolean(Settings.MIXED_TYPES)),
-                upper(Settings.INSERT_MODE).equals("MULTI")
-                        ? Row.Action.INSERT
-                        : Row.Action.valueOf(upper(Settings.INSERT_MODE)),
+                        settings.getString(SinkSettings.VALUE_COLUMN),
+                        settings.getBoolean(SinkSettings.NULL_DEFAULT),
+                        settings.getBoolean(SinkSettings.MIXED_TYPES)),
+                upper(SinkSettings.INSERT_MODE).equals("MULTI")
+                        ? SinkRow.Action.INSERT
+                        : SinkRow.Action.valueOf(upper(SinkSettings.INSERT_MODE)),
                 deletes(),
                 connection.zone(),
-                upper(Settings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
+                upper(SinkSettings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
         if (rules.fields().mixesTypes() && !(dialect() instanceof SqliteDialect)) {
-            throw new SettingException(Settings.MIXED_TYPES, "only SQLite mixes types in a column: remove the setting");
+            throw new SettingException(
+                    SinkSettings.MIXED_TYPES, "only SQLite mixes types in a column: remove the setting");
         }
         PrimaryKey.Mode mode = rules.primaryKey().mode();
-        if (rules.action() != Row.Action.INSERT && mode == PrimaryKey.Mode.NONE) {
+        if (rules.action() != SinkRow.Action.INSERT && mode == PrimaryKey.Mode.NONE) {
             throw new SettingException(
-                    Settings.PK_MODE,
+                    SinkSettings.PK_MODE,
                     rules.action().name().toLowerCase(Locale.ROOT)
                             + " needs a primary key: set record_key, record_value or kafka");
         }
         if (deletes() && !rules.primaryKey().usesRecordKey()) {
-            throw new SettingException(Settings.DELETE_ENABLED, "needs pk.mode=record_key");
+            throw new SettingException(SinkSettings.DELETE_ENABLED, "needs pk.mode=record_key");
         }
-        if (mode == PrimaryKey.Mode.AUTO && rules.action() == Row.Action.UPDATE) {
+        if (mode == PrimaryKey.Mode.AUTO && rules.action() == SinkRow.Action.UPDATE) {
             throw new SettingException(
-                    Settings.PK_MODE, "update needs a key in each record: set record_key, record_value or kafka");
+                    SinkSettings.PK_MODE, "update needs a key in each record: set record_key, record_value or kafka");
         }
         if (exactlyOnce() && connector.isBlank()) {
             throw new SettingException(
-                    Settings.NAME, "needed with exactly.once=true: offsets are stored under the connector's name");
+                    SinkSettings.NAME, "needed with exactly.once=true: offsets are stored under the connector's name");
         }
     }
 
@@ -114,26 +115,26 @@ public final class JdbcSinkConfig {
 
     /** Returns whether a partition without an offset in the database is read from its beginning. */
     boolean startsAtBeginning() {
-        return upper(Settings.OFFSET_RESET).equals("EARLIEST");
+        return upper(SinkSettings.OFFSET_RESET).equals("EARLIEST");
     }
 
     Tables.Rules tableRules() {
-        Set<String> types = settings.getList(Settings.TABLE_TYPES).stream()
+        Set<String> types = settings.getList(SinkSettings.TABLE_TYPES).stream()
                 .map(type -> type.strip().toUpperCase(Locale.ROOT))
                 .collect(Collectors.toUnmodifiableSet());
         return new Tables.Rules(
                 rules.tables(),
                 types.isEmpty() ? Catalog.WRITABLE : types,
-                settings.getBoolean(Settings.AUTO_CREATE),
-                settings.getBoolean(Settings.AUTO_EVOLVE),
-                settings.getBoolean(Settings.EVOLVE_REQUIRED),
-                upper(Settings.QUOTE).equals("NEVER"),
+                settings.getBoolean(SinkSettings.AUTO_CREATE),
+                settings.getBoolean(SinkSettings.AUTO_EVOLVE),
+                settings.getBoolean(SinkSettings.EVOLVE_REQUIRED),
+                upper(SinkSettings.QUOTE).equals("NEVER"),
                 connection.zone());
     }
 
     /** Returns null unless the sink works from descriptions. */
     DescribedTables.@Nullable Rules descriptionRules() {
-        if (!settings.getBoolean(Settings.TABLE_DESCRIPTION)) {
+        if (!settings.getBoolean(SinkSettings.TABLE_DESCRIPTION)) {
             return null;
         }
         TableNames names = rules.tables();
@@ -145,7 +146,7 @@ public final class JdbcSinkConfig {
                 !tableRules().foldsNames()
                         && (!(dialect() instanceof SqliteDialect)
                                 || rules.fields().mixesTypes()),
-                rules.action() == Row.Action.UPSERT && rules.primaryKey().usesRecordKey(),
+                rules.action() == SinkRow.Action.UPSERT && rules.primaryKey().usesRecordKey(),
                 exactlyOnce()
                         && String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))
                                 .strip()
@@ -154,7 +155,7 @@ public final class JdbcSinkConfig {
     }
 
     Patience patience() {
-        return new Patience(settings.getLong(Settings.FOREIGN_KEY_WAIT_MS), mayWrite());
+        return new Patience(settings.getLong(SinkSettings.FOREIGN_KEY_WAIT_MS), mayWrite());
     }
 
     /** The tables are known when the topics are listed, and no transform can rename them. */
@@ -171,45 +172,45 @@ public final class JdbcSinkConfig {
     }
 
     int batchSize() {
-        return settings.getInt(Settings.BATCH_SIZE);
+        return settings.getInt(SinkSettings.BATCH_SIZE);
     }
 
     /** Returns the most rows that are gathered for a transaction. */
     int gatheredRowsMax() {
-        return settings.originals().containsKey(Settings.BATCH_SIZE) ? batchSize() : WriteBehind.ROWS_MAX;
+        return settings.originals().containsKey(SinkSettings.BATCH_SIZE) ? batchSize() : WriteBehind.ROWS_MAX;
     }
 
     int maxRetries() {
-        return settings.getInt(Settings.MAX_RETRIES);
+        return settings.getInt(SinkSettings.MAX_RETRIES);
     }
 
     long retryBackoffMs() {
-        return settings.getLong(Settings.RETRY_BACKOFF_MS);
+        return settings.getLong(SinkSettings.RETRY_BACKOFF_MS);
     }
 
     boolean validatesConnection() {
-        return settings.getBoolean(Settings.VALIDATE);
+        return settings.getBoolean(SinkSettings.VALIDATE);
     }
 
     boolean exactlyOnce() {
-        return settings.getBoolean(Settings.EXACTLY_ONCE);
+        return settings.getBoolean(SinkSettings.EXACTLY_ONCE);
     }
 
     public TableName offsetsTable() {
         try {
-            return TableName.of(settings.getString(Settings.OFFSETS_TABLE), "");
+            return TableName.of(settings.getString(SinkSettings.OFFSETS_TABLE), "");
         } catch (IllegalArgumentException e) {
-            throw new SettingException(Settings.OFFSETS_TABLE, String.valueOf(e.getMessage()));
+            throw new SettingException(SinkSettings.OFFSETS_TABLE, String.valueOf(e.getMessage()));
         }
     }
 
     /** Returns 0 for no limit. */
     int idleTimeoutMs() {
-        return exactlyOnce() ? settings.getInt(Settings.IDLE_TIMEOUT_MS) : 0;
+        return exactlyOnce() ? settings.getInt(SinkSettings.IDLE_TIMEOUT_MS) : 0;
     }
 
     private boolean deletes() {
-        return settings.getBoolean(Settings.DELETE_ENABLED);
+        return settings.getBoolean(SinkSettings.DELETE_ENABLED);
     }
 
     private String upper(String setting) {
@@ -217,23 +218,23 @@ public final class JdbcSinkConfig {
     }
 
     private TableNames tableNames() {
-        String format = settings.getString(Settings.TABLE_NAME_FORMAT);
-        checkTable(Settings.TABLE_NAME_FORMAT, format);
+        String format = settings.getString(SinkSettings.TABLE_NAME_FORMAT);
+        checkTable(SinkSettings.TABLE_NAME_FORMAT, format);
         Map<String, String> mapping = new HashMap<>();
-        for (String pair : settings.getList(Settings.TABLES_MAPPING)) {
+        for (String pair : settings.getList(SinkSettings.TABLES_MAPPING)) {
             int colon = pair.indexOf(':');
             if (colon < 1) {
-                throw new SettingException(Settings.TABLES_MAPPING, "'" + pair + "' is not TOPIC:TABLE");
+                throw new SettingException(SinkSettings.TABLES_MAPPING, "'" + pair + "' is not TOPIC:TABLE");
             }
             String table = pair.substring(colon + 1).strip();
-            checkTable(Settings.TABLES_MAPPING, table);
+            checkTable(SinkSettings.TABLES_MAPPING, table);
             mapping.put(pair.substring(0, colon).strip(), table);
         }
         return new TableNames(
                 format,
                 mapping,
-                settings.getBoolean(Settings.TABLE_NORMALIZE),
-                settings.getBoolean(Settings.TABLE_SPLIT));
+                settings.getBoolean(SinkSettings.TABLE_NORMALIZE),
+                settings.getBoolean(SinkSettings.TABLE_SPLIT));
     }
 
     private static void checkTable(String setting, String format) {
@@ -247,18 +248,18 @@ public final class JdbcSinkConfig {
     private PrimaryKey primaryKey() {
         try {
             return new PrimaryKey(
-                    PrimaryKey.Mode.valueOf(upper(Settings.PK_MODE)), settings.getList(Settings.PK_FIELDS));
+                    PrimaryKey.Mode.valueOf(upper(SinkSettings.PK_MODE)), settings.getList(SinkSettings.PK_FIELDS));
         } catch (IllegalArgumentException e) {
-            throw new SettingException(Settings.PK_FIELDS, String.valueOf(e.getMessage()));
+            throw new SettingException(SinkSettings.PK_FIELDS, String.valueOf(e.getMessage()));
         }
     }
 
     private List<Column> declared() {
         List<Column> columns = new ArrayList<>();
-        for (String declaration : settings.getList(Settings.SCHEMALESS_FIELDS)) {
+        for (String declaration : settings.getList(SinkSettings.SCHEMALESS_FIELDS)) {
             int colon = declaration.lastIndexOf(':');
             if (colon < 1) {
-                throw new SettingException(Settings.SCHEMALESS_FIELDS, "'" + declaration + "' is not NAME:TYPE");
+                throw new SettingException(SinkSettings.SCHEMALESS_FIELDS, "'" + declaration + "' is not NAME:TYPE");
             }
             columns.add(new Column(
                     declaration.substring(0, colon).strip(),
@@ -272,7 +273,7 @@ public final class JdbcSinkConfig {
         try {
             return TypeNames.builder(name.toLowerCase(Locale.ROOT)).optional().build();
         } catch (IllegalArgumentException e) {
-            throw new SettingException(Settings.SCHEMALESS_FIELDS, String.valueOf(e.getMessage()));
+            throw new SettingException(SinkSettings.SCHEMALESS_FIELDS, String.valueOf(e.getMessage()));
         }
     }
 

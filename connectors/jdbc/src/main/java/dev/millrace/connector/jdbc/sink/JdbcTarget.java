@@ -6,8 +6,8 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.row.ExpectedRows;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
-import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.Dialect;
@@ -76,7 +76,7 @@ public final class JdbcTarget implements SinkTarget {
 
     @Override
     public @Nullable TargetRow expect(SinkRecord record) {
-        if (config.rowRules().action() == Row.Action.UPDATE) {
+        if (config.rowRules().action() == SinkRow.Action.UPDATE) {
             throw new ConnectException("with insert.mode=update, the sink does not decide which rows its tables have");
         }
         return TableDescription.isAllOf(record)

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import java.sql.Connection;
@@ -32,7 +32,7 @@ final class KeySearch {
     /** The column of each parameter of the condition. */
     private final List<Integer> parameters = new ArrayList<>();
 
-    KeySearch(Dialect dialect, Row first) {
+    KeySearch(Dialect dialect, SinkRow first) {
         this.dialect = dialect;
         this.target = first.target();
         for (int i = 0; i < target.keys(); i++) {
@@ -44,15 +44,15 @@ final class KeySearch {
     }
 
     /** Returns the last row of each key, in groups that one search serves. */
-    static Collection<List<Row>> groups(List<Row> rows) {
-        Map<@Nullable Key, Row> last = new LinkedHashMap<>();
+    static Collection<List<SinkRow>> groups(List<SinkRow> rows) {
+        Map<@Nullable Key, SinkRow> last = new LinkedHashMap<>();
         rows.forEach(row -> last.put(row.key(), row));
         return last.values().stream()
                 .collect(Collectors.groupingBy(KeySearch::nullsOf))
                 .values();
     }
 
-    private static BitSet nullsOf(Row row) {
+    private static BitSet nullsOf(SinkRow row) {
         var nulls = new BitSet();
         for (int i = 0; i < row.target().keys(); i++) {
             nulls.set(i, row.values()[i] == null);
@@ -60,14 +60,14 @@ final class KeySearch {
         return nulls;
     }
 
-    void delete(Connection connection, List<Row> rows) throws SQLException {
+    void delete(Connection connection, List<SinkRow> rows) throws SQLException {
         send(connection, "DELETE FROM " + dialect.quote(target.table()), IntStream.empty(), rows);
     }
 
     /** Updates the rows that exist, and returns the others. It asks first, since drivers differ in what they count as updated. */
-    List<Row> update(Connection connection, List<Row> rows) throws SQLException {
-        List<Row> found = new ArrayList<>();
-        List<Row> missing = new ArrayList<>();
+    List<SinkRow> update(Connection connection, List<SinkRow> rows) throws SQLException {
+        List<SinkRow> found = new ArrayList<>();
+        List<SinkRow> missing = new ArrayList<>();
         for (int start = 0; start < rows.size(); start += KEYS_PER_QUERY) {
             find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found, missing);
         }
@@ -86,12 +86,13 @@ final class KeySearch {
         return missing;
     }
 
-    private void find(Connection connection, List<Row> rows, List<Row> found, List<Row> missing) throws SQLException {
+    private void find(Connection connection, List<SinkRow> rows, List<SinkRow> found, List<SinkRow> missing)
+            throws SQLException {
         String exists = "EXISTS (SELECT 1 FROM " + dialect.quote(target.table()) + where + ")";
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT " + String.join(", ", Collections.nCopies(rows.size(), exists)))) {
             int parameter = 1;
-            for (Row row : rows) {
+            for (SinkRow row : rows) {
                 for (int column : parameters) {
                     query.setObject(parameter++, dialect.types().parameter(row.values()[column]));
                 }
@@ -105,7 +106,7 @@ final class KeySearch {
         }
     }
 
-    private void send(Connection connection, String sql, IntStream columns, List<Row> rows) throws SQLException {
+    private void send(Connection connection, String sql, IntStream columns, List<SinkRow> rows) throws SQLException {
         int[] all = IntStream.concat(columns, parameters.stream().mapToInt(Integer::intValue))
                 .toArray();
         RowStatements.batch(connection, dialect, sql + where, all, rows);

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
@@ -44,30 +44,31 @@ final class NetChanges {
         return hasDeferrableKeys;
     }
 
-    List<Row> of(List<Row> rows) {
+    List<SinkRow> of(List<SinkRow> rows) {
         if (mirrored.isEmpty()) {
             return rows;
         }
-        Map<TableName, List<Row>> byTable = new LinkedHashMap<>();
-        for (Row row : rows) {
+        Map<TableName, List<SinkRow>> byTable = new LinkedHashMap<>();
+        for (SinkRow row : rows) {
             byTable.computeIfAbsent(row.target().table(), absent -> new ArrayList<>())
                     .add(row);
         }
         List<TableName> order = new ArrayList<>();
         Set<TableName> visited = new HashSet<>();
         byTable.keySet().forEach(table -> addParentsFirst(table, visited, order));
-        List<Row> net = new ArrayList<>();
-        List<Row> upserts = new ArrayList<>();
-        List<Row> lateDeletes = new ArrayList<>();
+        List<SinkRow> net = new ArrayList<>();
+        List<SinkRow> upserts = new ArrayList<>();
+        List<SinkRow> lateDeletes = new ArrayList<>();
         for (TableName table : order) {
-            List<Row> changes = byTable.getOrDefault(table, List.of());
+            List<SinkRow> changes = byTable.getOrDefault(table, List.of());
             if (!mirrored.contains(table) || !replaceEachOther(changes)) {
                 net.addAll(changes);
                 continue;
             }
-            List<Row> deleted = new ArrayList<>();
-            List<Row> kept = new ArrayList<>();
-            Row.lastOfEachKey(changes).forEach(row -> (row.action() == Row.Action.DELETE ? deleted : kept).add(row));
+            List<SinkRow> deleted = new ArrayList<>();
+            List<SinkRow> kept = new ArrayList<>();
+            SinkRow.lastOfEachKey(changes)
+                    .forEach(row -> (row.action() == SinkRow.Action.DELETE ? deleted : kept).add(row));
             if (foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table))) {
                 lateDeletes.addAll(0, deleted);
             } else {
@@ -92,13 +93,13 @@ final class NetChanges {
 
     /** Returns whether there are rows, and each decides all that an earlier one of its key has written. */
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    private static boolean replaceEachOther(List<Row> rows) {
+    private static boolean replaceEachOther(List<SinkRow> rows) {
         Target upserted = null;
         Target deleted = null;
-        for (Row row : rows) {
-            if (row.action() == Row.Action.UPSERT && (upserted == null || upserted == row.target())) {
+        for (SinkRow row : rows) {
+            if (row.action() == SinkRow.Action.UPSERT && (upserted == null || upserted == row.target())) {
                 upserted = row.target();
-            } else if (row.action() == Row.Action.DELETE && (deleted == null || deleted == row.target())) {
+            } else if (row.action() == SinkRow.Action.DELETE && (deleted == null || deleted == row.target())) {
                 deleted = row.target();
             } else {
                 return false;
@@ -111,7 +112,7 @@ final class NetChanges {
                 && (upserted == null || deleted == null || upserted.keyColumns().equals(deleted.keyColumns()));
     }
 
-    private static boolean hasWholeNumbersOnly(Row row) {
+    private static boolean hasWholeNumbersOnly(SinkRow row) {
         return Arrays.stream(row.values()).allMatch(value -> value instanceof Long || value instanceof Integer);
     }
 }

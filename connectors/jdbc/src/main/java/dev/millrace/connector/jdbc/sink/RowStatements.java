@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.postgres.BulkStatements;
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -29,7 +29,7 @@ final class RowStatements {
 
     /** A row that lacks a value would have to be inserted. */
     static final class MissingRowException extends SQLException {
-        private MissingRowException(Row row) {
+        private MissingRowException(SinkRow row) {
             super("column '" + row.unavailable() + "' of table " + row.target().table()
                     + ", which has no such row yet, " + UnavailableValue.REASON);
         }
@@ -58,13 +58,13 @@ final class RowStatements {
      *
      * @param plain the tables that get no bulk statements
      */
-    void execute(Connection connection, List<Row> rows, Set<TableName> plain) throws SQLException {
+    void execute(Connection connection, List<SinkRow> rows, Set<TableName> plain) throws SQLException {
         BulkStatements bulk =
                 rows.size() < BulkStatements.ROWS_MIN ? null : BulkStatements.of(connection, dialect, filling);
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
-                List<Row> alike = rows.subList(start, end);
+                List<SinkRow> alike = rows.subList(start, end);
                 send(connection, plain.contains(alike.get(0).target().table()) ? null : bulk, alike);
                 current = null;
                 onAnswer.run();
@@ -73,30 +73,31 @@ final class RowStatements {
         }
     }
 
-    private void send(Connection connection, @Nullable BulkStatements bulk, List<Row> rows) throws SQLException {
+    private void send(Connection connection, @Nullable BulkStatements bulk, List<SinkRow> rows) throws SQLException {
         if (rows.isEmpty()) {
             return;
         }
-        Row first = rows.get(0);
+        SinkRow first = rows.get(0);
         TableName table = first.target().table();
         if (first.deletesByValues()) {
             current = new Sent(table, false);
-            for (Row row : rows) {
+            for (SinkRow row : rows) {
                 byValues.delete(connection, row);
             }
-        } else if (rows.stream().anyMatch(Row::isSearched)) {
+        } else if (rows.stream().anyMatch(SinkRow::isSearched)) {
             send(
                     connection,
                     bulk,
                     rows.stream().filter(row -> !row.isSearched()).toList());
-            for (List<Row> group :
-                    KeySearch.groups(rows.stream().filter(Row::isSearched).toList())) {
+            for (List<SinkRow> group :
+                    KeySearch.groups(rows.stream().filter(SinkRow::isSearched).toList())) {
                 current = new Sent(table, false);
                 send(connection, bulk, search(connection, group));
             }
         } else {
-            List<Row> alike =
-                    first.action() == Row.Action.UPSERT && dialect.upsertsKeyOnce() ? Row.lastOfEachKey(rows) : rows;
+            List<SinkRow> alike = first.action() == SinkRow.Action.UPSERT && dialect.upsertsKeyOnce()
+                    ? SinkRow.lastOfEachKey(rows)
+                    : rows;
             current = new Sent(table, true);
             if (bulk == null || alike.size() < BulkStatements.ROWS_MIN || !bulk.execute(alike)) {
                 current = new Sent(table, false);
@@ -106,19 +107,19 @@ final class RowStatements {
     }
 
     /** Changes the rows that exist, and returns the inserts that are left. */
-    private List<Row> search(Connection connection, List<Row> rows) throws SQLException {
-        Row first = rows.get(0);
+    private List<SinkRow> search(Connection connection, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
         var search = new KeySearch(dialect, first);
-        if (first.action() == Row.Action.DELETE) {
+        if (first.action() == SinkRow.Action.DELETE) {
             search.delete(connection, rows);
             return List.of();
         }
-        List<Row> missing = search.update(connection, rows);
+        List<SinkRow> missing = search.update(connection, rows);
         if (first.unavailable() != null && !missing.isEmpty()) {
             throw new MissingRowException(first);
         }
-        return first.action() == Row.Action.UPSERT
-                ? missing.stream().map(row -> row.as(Row.Action.INSERT)).toList()
+        return first.action() == SinkRow.Action.UPSERT
+                ? missing.stream().map(row -> row.as(SinkRow.Action.INSERT)).toList()
                 : List.of();
     }
 
@@ -131,12 +132,12 @@ final class RowStatements {
     }
 
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    private static boolean isSameStatement(Row first, Row row) {
+    private static boolean isSameStatement(SinkRow first, SinkRow row) {
         return row.target() == first.target() && row.action() == first.action();
     }
 
-    private void executeAlike(Connection connection, List<Row> rows) throws SQLException {
-        Row first = rows.get(0);
+    private void executeAlike(Connection connection, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
         Target target = first.target();
         List<TableColumn> columns = target.columns();
         int[] all = IntStream.range(0, columns.size()).toArray();
@@ -154,8 +155,8 @@ final class RowStatements {
         }
     }
 
-    private void update(Connection connection, List<Row> rows) throws SQLException {
-        Row first = rows.get(0);
+    private void update(Connection connection, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
         Target target = first.target();
         List<String> keys = target.identity();
         List<String> others = target.columns().stream()
@@ -188,10 +189,10 @@ final class RowStatements {
         }
     }
 
-    static void batch(Connection connection, Dialect dialect, String sql, int[] columns, List<Row> rows)
+    static void batch(Connection connection, Dialect dialect, String sql, int[] columns, List<SinkRow> rows)
             throws SQLException {
         try (PreparedStatement batch = connection.prepareStatement(sql)) {
-            for (Row row : rows) {
+            for (SinkRow row : rows) {
                 for (int i = 0; i < columns.length; i++) {
                     batch.setObject(i + 1, dialect.types().parameter(row.values()[columns[i]]));
                 }

@@ -127,7 +127,7 @@ final class SinkOffsets {
         }
         if (found == null) {
             throw new ConnectException(
-                    "table " + table + " was created and can't be found; see " + Settings.OFFSETS_TABLE);
+                    "table " + table + " was created and can't be found; see " + SinkSettings.OFFSETS_TABLE);
         }
         table = found.name();
         columns = names(found);
@@ -184,7 +184,7 @@ final class SinkOffsets {
                 break;
             } else {
                 throw new ConnectException("table " + found.name() + " has no column " + column.name()
-                        + ", which it needs for offsets; name another table with " + Settings.OFFSETS_TABLE);
+                        + ", which it needs for offsets; name another table with " + SinkSettings.OFFSETS_TABLE);
             }
         }
         return names;

@@ -5,9 +5,9 @@ import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RekeyedTables;
-import dev.millrace.connector.jdbc.sink.row.Row;
 import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 final class SinkWriter implements WaitingWriter {
 
     /** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
-    private record Item(SinkRecord record, @Nullable Row row) {}
+    private record Item(SinkRecord record, @Nullable SinkRow row) {}
 
     /** The tables have changed since the rows were made. */
     private static final class TablesChangedException extends RuntimeException {
@@ -139,8 +139,8 @@ final class SinkWriter implements WaitingWriter {
 
     /** Returns the rows of records; null if one fails, which {@link #write} then handles. */
     @Nullable
-    List<Row> rowsOf(List<SinkRecord> records) {
-        List<Row> made = new ArrayList<>(records.size());
+    List<SinkRow> rowsOf(List<SinkRecord> records) {
+        List<SinkRow> made = new ArrayList<>(records.size());
         rows.expect(records);
         try {
             for (SinkRecord record : records) {
@@ -161,7 +161,7 @@ final class SinkWriter implements WaitingWriter {
      * Starts the transaction that writes rows and moves the marks past the batches. The supplier waits for it and tells whether
      * it was committed, or throws for an outage.
      */
-    BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<Row> changes) {
+    BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<SinkRow> changes) {
         Partitions.Move move = partitions.movePast(batches, ends);
         BooleanSupplier transaction = transactions.start(move::store, net.of(changes));
         return () -> {
@@ -258,7 +258,7 @@ final class SinkWriter implements WaitingWriter {
         Partitions.Move move = partitions.move(items.stream().map(Item::record).toList(), List.of());
         boolean defers = net.hasDeferrableKeys();
         for (int search = 0; search < SEARCHES_MAX; search++) {
-            List<Row> changes = net.of(
+            List<SinkRow> changes = net.of(
                     items.stream().map(Item::row).filter(Objects::nonNull).toList());
             Refusal refusal = attempt(move::store, changes, defers);
             if (refusal == null) {
@@ -267,12 +267,13 @@ final class SinkWriter implements WaitingWriter {
                 return true;
             }
             checkTables();
-            Map.Entry<Row, Refusal> first = refusal.byForeignKey() ? null : transactions.firstRefused(changes, defers);
+            Map.Entry<SinkRow, Refusal> first =
+                    refusal.byForeignKey() ? null : transactions.firstRefused(changes, defers);
             if (first == null || first.getValue().byForeignKey()) {
                 net.forget();
                 return false;
             }
-            Row row = first.getKey();
+            SinkRow row = first.getKey();
             if (dialect.isDuplicateKey(first.getValue().failure())) {
                 suspendFor(row, first.getValue());
                 return false;
@@ -293,8 +294,8 @@ final class SinkWriter implements WaitingWriter {
         return new Item(record, rekeyed.absorbs(record) || rows.deletesNothing(record) ? null : make(record));
     }
 
-    private Row make(SinkRecord record) throws RowException {
-        Row row = rows.make(record);
+    private SinkRow make(SinkRecord record) throws RowException {
+        SinkRow row = rows.make(record);
         if (tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
             net.addMirrored(row.target().table());
         }
@@ -317,7 +318,7 @@ final class SinkWriter implements WaitingWriter {
         }
     }
 
-    private void suspendFor(Row row, Refusal refusal) {
+    private void suspendFor(SinkRow row, Refusal refusal) {
         if (tables.suspendConstraints(row.target().table(), refusal.failure())) {
             throw new TablesChangedException();
         }
@@ -347,7 +348,7 @@ final class SinkWriter implements WaitingWriter {
         long roomBytes = waiting.bytesPerPartitionMax();
         int count = 0;
         while (count < items.size() && roomBytes >= 0) {
-            Row row = items.get(count++).row();
+            SinkRow row = items.get(count++).row();
             roomBytes -= row == null ? 0 : row.heapBytes();
         }
         commit(items.subList(0, count), true);
@@ -358,13 +359,13 @@ final class SinkWriter implements WaitingWriter {
 
     /** Writes the rows that need not wait, and moves the offsets past all of them. */
     private @Nullable Refusal commit(List<Item> items, boolean allWait) {
-        List<Row> now = new ArrayList<>(items.size());
+        List<SinkRow> now = new ArrayList<>(items.size());
         List<SinkRecord> done = new ArrayList<>(items.size());
         List<Item> later = new ArrayList<>();
         boolean anyWaits = !waiting.isEmpty();
         waiting.whileUnchanged(() -> {
             for (Item item : items) {
-                Row row = item.row();
+                SinkRow row = item.row();
                 if (row == null) {
                     done.add(item.record());
                 } else if (allWait || (anyWaits && waiting.hasChangeOf(Progress.partition(item.record()), row))) {
@@ -387,7 +388,7 @@ final class SinkWriter implements WaitingWriter {
         return refusal;
     }
 
-    private @Nullable Refusal attempt(HandleConsumer<SQLException> offsets, List<Row> changes, boolean defers) {
+    private @Nullable Refusal attempt(HandleConsumer<SQLException> offsets, List<SinkRow> changes, boolean defers) {
         try {
             return transactions.write(offsets, changes, defers);
         } catch (JdbiException e) {
@@ -399,7 +400,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     /** Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong. */
-    private void refuse(SinkRecord record, Row row, Refusal refusal) {
+    private void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
         if (dialect.isNullViolation(refusal.failure())
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {
@@ -418,7 +419,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     @Override
-    public Outcome write(List<Row> changes, List<WaitingRow> done) {
+    public Outcome write(List<SinkRow> changes, List<WaitingRow> done) {
         Refusal refusal = attempt(changes, done);
         if (refusal == null) {
             return Outcome.WRITTEN;
@@ -426,7 +427,7 @@ final class SinkWriter implements WaitingWriter {
         return refusal.byForeignKey() ? Outcome.BLOCKED : Outcome.REFUSED;
     }
 
-    private @Nullable Refusal attempt(List<Row> changes, List<WaitingRow> done) {
+    private @Nullable Refusal attempt(List<SinkRow> changes, List<WaitingRow> done) {
         List<SinkRecord> records = done.stream().map(WaitingRow::record).toList();
         return attempt(handle -> partitions.endWait(handle, records), changes, true);
     }
@@ -446,8 +447,8 @@ final class SinkWriter implements WaitingWriter {
                     Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
             badRecords.setAside(
                     row.record(),
-                    Printable.line(reason) + ", and no record has changed that within " + Settings.FOREIGN_KEY_WAIT_MS
-                            + row.remedy(),
+                    Printable.line(reason) + ", and no record has changed that within "
+                            + SinkSettings.FOREIGN_KEY_WAIT_MS + row.remedy(),
                     database.shown(refusal.cause()));
         } else {
             return false;
@@ -457,7 +458,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     @Override
-    public @Nullable Row remake(WaitingRow row) {
+    public @Nullable SinkRow remake(WaitingRow row) {
         try {
             return rows.make(row.record());
         } catch (RowException e) {

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -52,13 +52,13 @@ final class Transactions {
      * @throws JdbiException when the database has failed
      */
     @Nullable
-    Refusal write(HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers) {
+    Refusal write(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers) {
         return run(offsets, rows, defers, true);
     }
 
     /** Finds the first refused row of a refused transaction by halving, and commits nothing. */
-    Map.@Nullable Entry<Row, Refusal> firstRefused(List<Row> rows, boolean defers) {
-        Map.Entry<Row, Refusal> found = null;
+    Map.@Nullable Entry<SinkRow, Refusal> firstRefused(List<SinkRow> rows, boolean defers) {
+        Map.Entry<SinkRow, Refusal> found = null;
         int taken = 0;
         int refused = rows.size() + 1;
         while (refused - taken > 1) {
@@ -75,7 +75,7 @@ final class Transactions {
     }
 
     private @Nullable Refusal run(
-            HandleConsumer<SQLException> offsets, List<Row> rows, boolean defers, boolean commits) {
+            HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers, boolean commits) {
         String deferral = defers ? dialect.deferChecks() : null;
         Set<TableName> plain = new HashSet<>(plainTables);
         for (int attempt = 1; ; attempt++) {
@@ -109,7 +109,7 @@ final class Transactions {
      * Starts a single attempt of {@link #write}. The supplier waits for it and tells whether it was committed; it throws only
      * for an outage, since {@link #write} handles all other failures when it meets them again.
      */
-    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<Row> rows) {
+    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows) {
         Database.Running running = start(offsets, rows, null, plainTables, true);
         return () -> {
             try {
@@ -131,7 +131,7 @@ final class Transactions {
 
     private Database.Running start(
             HandleConsumer<SQLException> offsets,
-            List<Row> rows,
+            List<SinkRow> rows,
             @Nullable String deferral,
             Set<TableName> plain,
             boolean commits) {
@@ -161,7 +161,7 @@ final class Transactions {
     }
 
     /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
-    String explain(Row row, Refusal refusal) {
+    String explain(SinkRow row, Refusal refusal) {
         if (refusal.failure() instanceof RowStatements.MissingRowException missing) {
             return Printable.line(String.valueOf(missing.getMessage()));
         }

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class WriteBehind implements AutoCloseable {
     private int runningBatches;
     private long runningBytes;
 
-    private List<Row> gathered = new ArrayList<>();
+    private List<SinkRow> gathered = new ArrayList<>();
 
     /** The last records of the gathered batches, for each partition. The marks move past these. */
     private final List<SinkRecord> gatheredEnds = new ArrayList<>();
@@ -79,7 +79,7 @@ final class WriteBehind implements AutoCloseable {
         if (ends == null) {
             return false;
         }
-        List<Row> rows = writer.rowsOf(records);
+        List<SinkRow> rows = writer.rowsOf(records);
         if (rows != null && gathered.size() + rows.size() > rowsMax) {
             startGathered();
         }
@@ -97,12 +97,12 @@ final class WriteBehind implements AutoCloseable {
         return true;
     }
 
-    private void gather(List<SinkRecord> records, List<Row> rows) {
+    private void gather(List<SinkRecord> records, List<SinkRow> rows) {
         if (gathered.isEmpty()) {
             gatheredSinceMs = host.clockMs().getAsLong();
         }
         long bytes = 0;
-        for (Row row : rows) {
+        for (SinkRow row : rows) {
             bytes += row.heapBytes();
         }
         batches.add(records);

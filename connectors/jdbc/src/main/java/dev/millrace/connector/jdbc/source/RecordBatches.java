@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.scan.Cursor;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
-import dev.millrace.connector.jdbc.source.scan.Row;
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class RecordBatches implements Cursor.Output {
     }
 
     @Override
-    public void accept(List<Row> rows, Position before, Position after) {
+    public void accept(List<ScannedRow> rows, Position before, Position after) {
         if (sent == null) {
             Key last = rows.isEmpty() ? Key.NONE : rows.get(rows.size() - 1).key();
             send(rows, offsets.write(before), offsets.write(after, last));
@@ -57,15 +57,15 @@ final class RecordBatches implements Cursor.Output {
         }
         boolean areLast = after.completedAtMs() != null;
         Map<String, Object> first = offsets.write(sent.digest());
-        List<Row> unsent = sent.take(rows, areLast);
+        List<ScannedRow> unsent = sent.take(rows, areLast);
         send(unsent, first, areLast ? offsets.write(after) : offsets.write(sent.digest()));
     }
 
-    private void send(List<Row> rows, Map<String, Object> first, Map<String, Object> last) {
+    private void send(List<ScannedRow> rows, Map<String, Object> first, Map<String, Object> last) {
         Map<String, Object> offset = first;
         List<SourceRecord> batch = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
-            Row row = rows.get(i);
+            ScannedRow row = rows.get(i);
             boolean isLast = i + 1 == rows.size();
             boolean endsGroup = isLast || !rows.get(i + 1).key().equals(row.key());
             if (endsGroup) {

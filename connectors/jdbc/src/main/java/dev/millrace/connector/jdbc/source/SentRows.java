@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
-import dev.millrace.connector.jdbc.source.scan.Row;
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import java.util.List;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -32,7 +32,7 @@ final class SentRows {
      * @param areLast whether the table ends with them
      * @throws ConnectException when the table begins with other rows than before
      */
-    List<Row> take(List<Row> rows, boolean areLast) {
+    List<ScannedRow> take(List<ScannedRow> rows, boolean areLast) {
         int skipped = (int) Math.min(rows.size(), sent.count() - read.count());
         add(rows.subList(0, skipped));
         if (read.count() < sent.count() && !areLast) {
@@ -42,14 +42,14 @@ final class SentRows {
             throw new ConnectException("it has no key, and its first " + sent.count() + " rows have changed since their"
                     + " interrupted read; empty its targets, and start again from nothing (--fresh)");
         }
-        List<Row> unsent = rows.subList(skipped, rows.size());
+        List<ScannedRow> unsent = rows.subList(skipped, rows.size());
         add(unsent);
         sent = read;
         return unsent;
     }
 
-    private void add(List<Row> rows) {
-        for (Row row : rows) {
+    private void add(List<ScannedRow> rows) {
+        for (ScannedRow row : rows) {
             read = read.plus(RecordDigest.of(row.value()));
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.source.scan.Key;
-import dev.millrace.connector.jdbc.source.scan.Row;
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -20,9 +20,9 @@ class SentRowsTest {
 
     private SentRows sent = new SentRows(RecordDigest.EMPTY);
 
-    private static List<Row> rows(String notes) {
+    private static List<ScannedRow> rows(String notes) {
         return notes.chars()
-                .mapToObj(note -> new Row(Key.NONE, new Struct(NOTE).put("note", note)))
+                .mapToObj(note -> new ScannedRow(Key.NONE, new Struct(NOTE).put("note", note)))
                 .toList();
     }
 

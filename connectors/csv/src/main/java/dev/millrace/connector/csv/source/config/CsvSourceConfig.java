@@ -38,7 +38,7 @@ public final class CsvSourceConfig {
      */
     public CsvSourceConfig(Map<String, String> properties) {
         this.given = Map.copyOf(properties);
-        this.settings = new AbstractConfig(Settings.definition(properties), properties, false);
+        this.settings = new AbstractConfig(CsvSourceSettings.definition(properties), properties, false);
         TimeSettings times = TimeSettings.of(settings);
         this.files = new SourceConfig(settings);
         this.dialect = DialectSettings.dialect(settings);
@@ -65,7 +65,8 @@ public final class CsvSourceConfig {
 
     /** Returns the search for the parts of a table's format that the settings leave open. */
     public TableSearch tableSearch(Charset charset) {
-        Integer linesAbove = given.containsKey(Settings.SKIP_LINES) ? settings.getInt(Settings.SKIP_LINES) : null;
+        Integer linesAbove =
+                given.containsKey(CsvSourceSettings.SKIP_LINES) ? settings.getInt(CsvSourceSettings.SKIP_LINES) : null;
         return new TableSearch(
                 dialect.withCharset(charset),
                 DialectSettings.isSeparatorGiven(settings),
@@ -76,11 +77,11 @@ public final class CsvSourceConfig {
     }
 
     public int rowBytesMax() {
-        return settings.getInt(Settings.ROW_MAX_BYTES);
+        return settings.getInt(CsvSourceSettings.ROW_MAX_BYTES);
     }
 
     public int bufferBytes() {
-        return settings.getInt(Settings.FILE_BUFFER_BYTES);
+        return settings.getInt(CsvSourceSettings.FILE_BUFFER_BYTES);
     }
 
     /** Returns whether columns get the types of their values. */
@@ -95,7 +96,7 @@ public final class CsvSourceConfig {
 
     /** Returns whether a blank after each separator is taken for a part of the separator. */
     public boolean findsPadding() {
-        return findsExactTypes() && !given.containsKey(Settings.IGNORE_BLANKS);
+        return findsExactTypes() && !given.containsKey(CsvSourceSettings.IGNORE_BLANKS);
     }
 
     public boolean isKey(String column) {
@@ -129,13 +130,13 @@ public final class CsvSourceConfig {
 
     /** Returns whether the settings name columns that only a file can confirm, other than those of {@code fields}. */
     public boolean requiresColumns() {
-        return !settings.getList(Settings.REQUIRED_COLUMNS).isEmpty()
+        return !settings.getList(CsvSourceSettings.REQUIRED_COLUMNS).isEmpty()
                 || !settings.getList(SchemaSettings.GENERATED_KEY_FIELDS).isEmpty();
     }
 
     /** Returns the text that stands for null, if any. */
     public @Nullable String nullText() {
-        return settings.getString(Settings.NULL_VALUE);
+        return settings.getString(CsvSourceSettings.NULL_VALUE);
     }
 
     /** Returns whether a column is read, and the settings leave both its type and the format of numbers open. */
@@ -175,19 +176,20 @@ public final class CsvSourceConfig {
                     columns, specs, schemas.valueStruct(), schemas.key(), files.timestampField(), nullText());
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    value == null ? Settings.FIELDS : SchemaSettings.VALUE_SCHEMA, String.valueOf(e.getMessage()));
+                    value == null ? CsvSourceSettings.FIELDS : SchemaSettings.VALUE_SCHEMA,
+                    String.valueOf(e.getMessage()));
         }
     }
 
     /** An expression needs the exact name. A key finds its field in any letter case. */
     private void requireColumns(List<String> names) {
-        for (String column : settings.getList(Settings.REQUIRED_COLUMNS)) {
+        for (String column : settings.getList(CsvSourceSettings.REQUIRED_COLUMNS)) {
             if (!names.contains(column)) {
-                throw noColumn(Settings.REQUIRED_COLUMNS, column, names);
+                throw noColumn(CsvSourceSettings.REQUIRED_COLUMNS, column, names);
             }
         }
         List<String> key = schemas.key().fields();
-        for (String setting : List.of(Settings.KEY_FIELDS, SchemaSettings.GENERATED_KEY_FIELDS)) {
+        for (String setting : List.of(CsvSourceSettings.KEY_FIELDS, SchemaSettings.GENERATED_KEY_FIELDS)) {
             for (String column : key.equals(settings.getList(setting)) ? key : List.<String>of()) {
                 if (ColumnNames.indexOf(names, column) < 0) {
                     throw noColumn(setting, column, names);
@@ -210,7 +212,7 @@ public final class CsvSourceConfig {
     public void requireFieldsAmong(List<String> columns) {
         if (findsExactTypes()
                 && !columns.isEmpty()
-                && settings.getList(Settings.FIELDS).isEmpty()) {
+                && settings.getList(CsvSourceSettings.FIELDS).isEmpty()) {
             FieldNames.requireAmong(given, columns);
         }
     }

@@ -19,29 +19,30 @@ final class DialectSettings {
      * @throws SettingException for a setting that can't be used
      */
     static CsvDialect dialect(AbstractConfig settings) {
-        int separator = isSeparatorGiven(settings) ? character(settings, Settings.SEPARATOR) : ',';
+        int separator = isSeparatorGiven(settings) ? character(settings, CsvSourceSettings.SEPARATOR) : ',';
         if (separator == CsvDialect.NONE) {
-            throw new SettingException(Settings.SEPARATOR, "there must be one");
+            throw new SettingException(CsvSourceSettings.SEPARATOR, "there must be one");
         }
         try {
             return new CsvDialect(
                     (char) separator,
-                    character(settings, Settings.QUOTE),
+                    character(settings, CsvSourceSettings.QUOTE),
                     settings.getBoolean(ParserSettings.RFC_4180_PARSER)
                             ? CsvDialect.NONE
-                            : character(settings, Settings.ESCAPE),
-                    charset(settings.getString(Settings.CHARSET)),
+                            : character(settings, CsvSourceSettings.ESCAPE),
+                    charset(settings.getString(CsvSourceSettings.CHARSET)),
                     CsvDialect.NullIndicator.valueOf(
-                            settings.getString(Settings.NULL_INDICATOR).toUpperCase(Locale.ROOT)),
+                            settings.getString(CsvSourceSettings.NULL_INDICATOR).toUpperCase(Locale.ROOT)),
                     leniencies(settings));
         } catch (IllegalArgumentException e) {
             String reason = String.valueOf(e.getMessage());
-            throw new SettingException(reason.startsWith("charset") ? Settings.CHARSET : Settings.SEPARATOR, reason);
+            throw new SettingException(
+                    reason.startsWith("charset") ? CsvSourceSettings.CHARSET : CsvSourceSettings.SEPARATOR, reason);
         }
     }
 
     static boolean isSeparatorGiven(AbstractConfig settings) {
-        return !settings.getString(Settings.SEPARATOR).equalsIgnoreCase(Settings.AUTO);
+        return !settings.getString(CsvSourceSettings.SEPARATOR).equalsIgnoreCase(CsvSourceSettings.AUTO);
     }
 
     /**
@@ -73,17 +74,17 @@ final class DialectSettings {
             return Charset.forName(name);
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    Settings.CHARSET,
+                    CsvSourceSettings.CHARSET,
                     "no charset '" + name + "'; well-known ones are UTF-8, ISO-8859-1 and windows-1252");
         }
     }
 
     private static Set<CsvDialect.Leniency> leniencies(AbstractConfig settings) {
         Set<CsvDialect.Leniency> leniencies = EnumSet.noneOf(CsvDialect.Leniency.class);
-        if (settings.getString(Settings.ENCODING_ERRORS).equals(Settings.REPLACE)) {
+        if (settings.getString(CsvSourceSettings.ENCODING_ERRORS).equals(CsvSourceSettings.REPLACE)) {
             leniencies.add(CsvDialect.Leniency.REPLACE_BAD_BYTES);
         }
-        if (settings.getBoolean(Settings.IGNORE_BLANKS)) {
+        if (settings.getBoolean(CsvSourceSettings.IGNORE_BLANKS)) {
             leniencies.add(CsvDialect.Leniency.IGNORE_BLANKS);
         }
         if (settings.getBoolean(ParserSettings.STRICT_QUOTES)) {
@@ -95,10 +96,10 @@ final class DialectSettings {
         if (settings.getBoolean(ParserSettings.KEEP_CARRIAGE_RETURN)) {
             leniencies.add(CsvDialect.Leniency.KEEP_CARRIAGE_RETURN);
         }
-        if (settings.getBoolean(Settings.RESTORE_FORMULAS)) {
+        if (settings.getBoolean(CsvSourceSettings.RESTORE_FORMULAS)) {
             leniencies.add(CsvDialect.Leniency.RESTORE_FORMULAS);
         }
-        if (settings.getBoolean(Settings.SKIP_NULL_ROWS)) {
+        if (settings.getBoolean(CsvSourceSettings.SKIP_NULL_ROWS)) {
             leniencies.add(CsvDialect.Leniency.SKIP_NULL_ROWS);
         }
         return leniencies;

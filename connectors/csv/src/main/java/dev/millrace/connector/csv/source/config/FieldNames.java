@@ -16,7 +16,7 @@ final class FieldNames {
      * @throws SettingException naming the nearest setting
      */
     static void requireKnownSettings(Map<String, String> given, List<String> declared) {
-        var known = Settings.definition(given).configKeys();
+        var known = CsvSourceSettings.definition(given).configKeys();
         for (String key : given.keySet()) {
             if (!key.startsWith("field.")) {
                 continue;
@@ -24,10 +24,10 @@ final class FieldNames {
             if (!known.containsKey(key)) {
                 throw new SettingException(
                         key,
-                        "unknown; a field has the settings " + String.join(", ", Settings.OF_FIELDS)
+                        "unknown; a field has the settings " + String.join(", ", CsvSourceSettings.OF_FIELDS)
                                 + "; the nearest to this one is " + nearest(key));
             }
-            var matcher = Settings.FIELD_SETTING.matcher(key);
+            var matcher = CsvSourceSettings.FIELD_SETTING.matcher(key);
             if (matcher.matches() && !declared.isEmpty() && !declared.contains(matcher.group(1))) {
                 throw new SettingException(
                         key, "'" + matcher.group(1) + "' is not among fields=" + String.join(",", declared));
@@ -38,7 +38,7 @@ final class FieldNames {
     /** @throws SettingException for a setting of a field that is not one of these columns, in any letter case */
     static void requireAmong(Map<String, String> given, List<String> columns) {
         for (String key : given.keySet()) {
-            var matcher = Settings.FIELD_SETTING.matcher(key);
+            var matcher = CsvSourceSettings.FIELD_SETTING.matcher(key);
             if (matcher.matches() && columns.stream().noneMatch(matcher.group(1)::equalsIgnoreCase)) {
                 throw new SettingException(
                         key,
@@ -52,7 +52,7 @@ final class FieldNames {
         String prefix = key.substring(0, key.lastIndexOf('.') + 1);
         return NearestName.among(
                         key,
-                        Settings.OF_FIELDS.stream()
+                        CsvSourceSettings.OF_FIELDS.stream()
                                 .map(setting -> prefix + setting)
                                 .toList())
                 .orElseThrow();

@@ -35,11 +35,11 @@ final class FieldSettings {
         this.settings = settings;
         this.given = given;
         this.times = times;
-        this.nullsByDefault = hasNulls || settings.getString(Settings.NULL_VALUE) != null;
-        FieldNames.requireKnownSettings(given, settings.getList(Settings.FIELDS));
-        for (String name : settings.getList(Settings.FIELDS)) {
+        this.nullsByDefault = hasNulls || settings.getString(CsvSourceSettings.NULL_VALUE) != null;
+        FieldNames.requireKnownSettings(given, settings.getList(CsvSourceSettings.FIELDS));
+        for (String name : settings.getList(CsvSourceSettings.FIELDS)) {
             if (name.isBlank()) {
-                throw new SettingException(Settings.FIELDS, "a name is missing before or after a comma");
+                throw new SettingException(CsvSourceSettings.FIELDS, "a name is missing before or after a comma");
             }
             declared(name, name, null);
         }
@@ -51,7 +51,7 @@ final class FieldSettings {
      * @param types found in the file; for fields without a type
      */
     List<FieldSpec> ofColumns(ColumnNames columns, Map<String, FoundType> types) {
-        List<String> names = settings.getList(Settings.FIELDS);
+        List<String> names = settings.getList(CsvSourceSettings.FIELDS);
         List<FieldSpec> specs = new ArrayList<>();
         for (String name : names) {
             String column = settings.getString("field." + name + ".column");
@@ -67,7 +67,7 @@ final class FieldSettings {
 
     /** Returns the field for a column that {@code fields} does not name. It may have settings too. */
     private FieldSpec undeclared(String column, ColumnNames columns, @Nullable FoundType found) {
-        Set<String> withSettings = Settings.fieldNames(given);
+        Set<String> withSettings = CsvSourceSettings.fieldNames(given);
         if (withSettings.contains(column)) {
             return declared(column, column, found);
         }
@@ -122,7 +122,7 @@ final class FieldSettings {
     /** Returns the field of a given schema. Its settings can name another column and say how values are written. */
     FieldSpec ofSchema(Field field, ColumnNames columns) {
         boolean mayBeNull = field.schema().isOptional() || field.schema().defaultValue() != null;
-        boolean hasSettings = Settings.fieldNames(given).contains(field.name());
+        boolean hasSettings = CsvSourceSettings.fieldNames(given).contains(field.name());
         String prefix = hasSettings ? "field." + field.name() + "." : "";
         String named = hasSettings ? settings.getString(prefix + "column") : null;
         String column = named == null ? field.name() : named;
@@ -158,8 +158,8 @@ final class FieldSettings {
 
     /** Returns whether a field reads a column, and the settings leave its type open. */
     boolean leavesTypeOpen(String column) {
-        boolean isRead =
-                !fieldsOf(column).isEmpty() || settings.getList(Settings.FIELDS).isEmpty();
+        boolean isRead = !fieldsOf(column).isEmpty()
+                || settings.getList(CsvSourceSettings.FIELDS).isEmpty();
         return isRead && !sets(column, "type");
     }
 
@@ -173,7 +173,7 @@ final class FieldSettings {
     }
 
     private boolean setsNumberFormat() {
-        return given.containsKey(Settings.DECIMAL) || given.containsKey(Settings.THOUSANDS);
+        return given.containsKey(CsvSourceSettings.DECIMAL) || given.containsKey(CsvSourceSettings.THOUSANDS);
     }
 
     private boolean sets(String column, String setting) {
@@ -181,15 +181,15 @@ final class FieldSettings {
     }
 
     private List<String> fieldsOf(String column) {
-        return Settings.fieldNames(given).stream()
+        return CsvSourceSettings.fieldNames(given).stream()
                 .filter(name -> column.equalsIgnoreCase(given.getOrDefault("field." + name + ".column", name)))
                 .toList();
     }
 
     /** Returns the format of numbers in a field, or of all fields for an empty prefix. */
     NumberSymbols numberSymbols(String prefix) {
-        String decimalSetting = ownOr(prefix, "decimal", Settings.DECIMAL);
-        String thousandsSetting = ownOr(prefix, "thousands", Settings.THOUSANDS);
+        String decimalSetting = ownOr(prefix, "decimal", CsvSourceSettings.DECIMAL);
+        String thousandsSetting = ownOr(prefix, "thousands", CsvSourceSettings.THOUSANDS);
         int decimal = DialectSettings.character(settings, decimalSetting);
         int thousands = DialectSettings.character(settings, thousandsSetting);
         if (decimal == CsvDialect.NONE) {
@@ -212,7 +212,7 @@ final class FieldSettings {
      */
     private boolean isNullWhenEmpty(String field, FieldType type) {
         return !type.equals(FieldType.STRING)
-                && settings.getList(Settings.KEY_FIELDS).stream().noneMatch(field::equalsIgnoreCase)
+                && settings.getList(CsvSourceSettings.KEY_FIELDS).stream().noneMatch(field::equalsIgnoreCase)
                 && !field.equalsIgnoreCase(settings.getString(FileSettings.TIMESTAMP_FIELD));
     }
 }

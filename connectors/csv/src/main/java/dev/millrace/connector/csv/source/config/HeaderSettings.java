@@ -28,15 +28,16 @@ public record HeaderSettings(
      * @throws SettingException when nothing names the columns
      */
     static HeaderSettings of(AbstractConfig settings, Map<String, String> given, RecordSchemas schemas) {
-        boolean isFirstRow = settings.getBoolean(Settings.FIRST_ROW_AS_HEADER);
-        List<String> columns = settings.getList(Settings.COLUMNS);
+        boolean isFirstRow = settings.getBoolean(CsvSourceSettings.FIRST_ROW_AS_HEADER);
+        List<String> columns = settings.getList(CsvSourceSettings.COLUMNS);
         List<String> ofSchema = schemas.value() == null
                 ? List.of()
                 : schemas.value().fields().stream().map(Field::name).toList();
         if (!isFirstRow && columns.isEmpty() && ofSchema.isEmpty() && !schemas.findsTypes()) {
-            throw new SettingException(Settings.COLUMNS, "needed when csv.first.row.as.header is false");
+            throw new SettingException(CsvSourceSettings.COLUMNS, "needed when csv.first.row.as.header is false");
         }
-        boolean isOpen = !ofSchema.isEmpty() && columns.isEmpty() && !given.containsKey(Settings.FIRST_ROW_AS_HEADER);
+        boolean isOpen =
+                !ofSchema.isEmpty() && columns.isEmpty() && !given.containsKey(CsvSourceSettings.FIRST_ROW_AS_HEADER);
         return new HeaderSettings(
                 isFirstRow, isOpen, columns, ofSchema, settings.getBoolean(ParserSettings.CASE_SENSITIVE_NAMES));
     }

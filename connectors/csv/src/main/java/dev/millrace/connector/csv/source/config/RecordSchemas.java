@@ -31,11 +31,12 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
         Schema value = schema(settings, SchemaSettings.VALUE_SCHEMA);
         Schema key = schema(settings, SchemaSettings.KEY_SCHEMA);
         boolean generates = settings.getBoolean(SchemaSettings.GENERATION);
-        if (value != null && !settings.getList(Settings.FIELDS).isEmpty()) {
+        if (value != null && !settings.getList(CsvSourceSettings.FIELDS).isEmpty()) {
             throw new SettingException(
-                    Settings.FIELDS, "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
+                    CsvSourceSettings.FIELDS,
+                    "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
         }
-        List<String> keyFields = settings.getList(Settings.KEY_FIELDS);
+        List<String> keyFields = settings.getList(CsvSourceSettings.KEY_FIELDS);
         List<String> generatedKey = settings.getList(SchemaSettings.GENERATED_KEY_FIELDS);
         KeyShape shape;
         if (!keyFields.isEmpty()) {

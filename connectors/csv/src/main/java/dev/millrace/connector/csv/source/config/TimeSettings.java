@@ -21,7 +21,7 @@ record TimeSettings(ZoneId zone, TimeFormat format) {
     private static final String TIME_OF_DAY = "[HhKkmsSa:.' ]+";
 
     static TimeSettings of(AbstractConfig settings) {
-        ZoneId zone = zone(settings.getString(Settings.TIMEZONE));
+        ZoneId zone = zone(settings.getString(CsvSourceSettings.TIMEZONE));
         String formats = settings.getString(SchemaSettings.DATE_FORMATS);
         return new TimeSettings(zone, ofAll(formats, zone));
     }
@@ -62,7 +62,8 @@ record TimeSettings(ZoneId zone, TimeFormat format) {
             return ZoneId.of(name);
         } catch (DateTimeException e) {
             throw new SettingException(
-                    Settings.TIMEZONE, "no time zone '" + name + "'; take one such as UTC, Europe/Berlin or +02:00");
+                    CsvSourceSettings.TIMEZONE,
+                    "no time zone '" + name + "'; take one such as UTC, Europe/Berlin or +02:00");
         }
     }
 }

@@ -39,7 +39,7 @@ public final class RowReader {
     private final boolean isStandard;
 
     /** The current row; null while that is only in {@link #plain}. */
-    private @Nullable Row parsed;
+    private @Nullable CsvRow parsed;
 
     /**
      * Creates a reader.
@@ -77,7 +77,7 @@ public final class RowReader {
      * @param endIsFinal whether the channel's end ends the last row; otherwise an unfinished row waits for more bytes
      * @return null when there is no complete row now
      */
-    public @Nullable Row next(boolean endIsFinal) throws IOException {
+    public @Nullable CsvRow next(boolean endIsFinal) throws IOException {
         return advance(endIsFinal) ? row() : null;
     }
 
@@ -112,8 +112,8 @@ public final class RowReader {
     }
 
     /** Returns the current row. */
-    public Row row() {
-        return parsed != null ? parsed : new Row.Parsed(scanner.offset(), scanner.line(), text(), plain.texts());
+    public CsvRow row() {
+        return parsed != null ? parsed : new CsvRow.Parsed(scanner.offset(), scanner.line(), text(), plain.texts());
     }
 
     /** Returns the cells of the current row, which are valid until the reader moves; null for a malformed row. */
@@ -121,7 +121,7 @@ public final class RowReader {
         if (parsed == null) {
             return plain;
         }
-        return parsed instanceof Row.Parsed row ? Cells.of(row.columns()) : null;
+        return parsed instanceof CsvRow.Parsed row ? Cells.of(row.columns()) : null;
     }
 
     /** Returns the first line of the current row, counted from 1. */
@@ -143,7 +143,7 @@ public final class RowReader {
         return bits >= 0;
     }
 
-    private Row parse() {
+    private CsvRow parse() {
         String text = text();
         String problem = scanner.problem();
         if (problem == null && !dialect.replacesBadBytes() && !isEncoded(text)) {
@@ -156,14 +156,14 @@ public final class RowReader {
                     int last = columns.length - 1;
                     columns[last] = (columns[last] == null ? "" : columns[last]) + '\r';
                 }
-                return new Row.Parsed(scanner.offset(), scanner.line(), text, columns);
+                return new CsvRow.Parsed(scanner.offset(), scanner.line(), text, columns);
             } catch (MalformedRowException e) {
                 problem = e.reason();
                 scanner.cutToFirstLine();
                 text = text();
             }
         }
-        return new Row.Malformed(scanner.offset(), scanner.line(), text, problem);
+        return new CsvRow.Malformed(scanner.offset(), scanner.line(), text, problem);
     }
 
     /** Skips one physical line. Returns false when there is no complete line now. */

@@ -131,7 +131,7 @@ public record TableSearch(
         return new TableReading(separator, rows, header, columnCount, rows.subList(firstValue, rows.size()));
     }
 
-    private List<Row> rows(char separator, byte[] sample, boolean endIsFinal, int above, int rowsMax) {
+    private List<CsvRow> rows(char separator, byte[] sample, boolean endIsFinal, int above, int rowsMax) {
         CsvDialect lenient = new CsvDialect(
                 separator,
                 dialect.quote(),
@@ -143,14 +143,14 @@ public record TableSearch(
                         : Set.of(CsvDialect.Leniency.REPLACE_BAD_BYTES));
         RowReader reader = new RowReader(
                 Channels.newChannel(new ByteArrayInputStream(sample)), lenient, sample.length, SAMPLE_BYTES_MAX, 0, 0);
-        List<Row> rows = new ArrayList<>();
+        List<CsvRow> rows = new ArrayList<>();
         try {
             for (int i = 0; i < above; i++) {
                 if (!reader.skipLine(endIsFinal)) {
                     return rows;
                 }
             }
-            for (Row row = reader.next(endIsFinal);
+            for (CsvRow row = reader.next(endIsFinal);
                     row != null && rows.size() < rowsMax;
                     row = reader.next(endIsFinal)) {
                 rows.add(row);

@@ -44,9 +44,9 @@ final class Chunks implements ReadableByteChannel {
         return count;
     }
 
-    static List<Row> rest(RowReader reader) throws java.io.IOException {
-        List<Row> rows = new ArrayList<>();
-        for (Row row = reader.next(true); row != null; row = reader.next(true)) {
+    static List<CsvRow> rest(RowReader reader) throws java.io.IOException {
+        List<CsvRow> rows = new ArrayList<>();
+        for (CsvRow row = reader.next(true); row != null; row = reader.next(true)) {
             rows.add(row);
         }
         return rows;

@@ -28,7 +28,7 @@ class RowReaderFormatTest {
 
     private static List<String[]> columns(String text) throws IOException {
         return Chunks.rest(reader(text)).stream()
-                .map(row -> ((Row.Parsed) row).columns())
+                .map(row -> ((CsvRow.Parsed) row).columns())
                 .toList();
     }
 
@@ -60,8 +60,12 @@ class RowReaderFormatTest {
         @Test
         void ignores_empty_lines_but_counts_them() throws IOException {
             RowReader reader = reader("\n\na\n\n\nb");
-            assertThat(reader.next(true)).extracting(Row::line, Row::offset).containsExactly(3L, 2L);
-            assertThat(reader.next(true)).extracting(Row::line, Row::offset).containsExactly(6L, 6L);
+            assertThat(reader.next(true))
+                    .extracting(CsvRow::line, CsvRow::offset)
+                    .containsExactly(3L, 2L);
+            assertThat(reader.next(true))
+                    .extracting(CsvRow::line, CsvRow::offset)
+                    .containsExactly(6L, 6L);
             assertThat(reader.next(true)).isNull();
         }
 
@@ -80,16 +84,16 @@ class RowReaderFormatTest {
         void decodes_other_charsets() throws IOException {
             CsvDialect latin = new CsvDialect(';', '\'', CsvDialect.NONE, ISO_8859_1, CsvDialect.NullIndicator.NEITHER);
             Chunks chunks = new Chunks("é;'ü;ß'\n".getBytes(ISO_8859_1), 1);
-            assertThat(Chunks.rest(reader(chunks, latin)))
-                    .singleElement()
-                    .satisfies(row -> assertThat(((Row.Parsed) row).columns()).containsExactly("é", "ü;ß"));
+            assertThat(Chunks.rest(reader(chunks, latin))).singleElement().satisfies(row -> assertThat(
+                            ((CsvRow.Parsed) row).columns())
+                    .containsExactly("é", "ü;ß"));
         }
 
         @Test
         void lets_an_escape_take_the_next_character_for_itself() throws IOException {
             CsvDialect escaping = new CsvDialect(',', '"', '\\', UTF_8, CsvDialect.NullIndicator.NEITHER);
             assertThat(Chunks.rest(reader(Chunks.of("a\\,b,\"c\\\"d\"\ne\\\nf,g\n"), escaping)))
-                    .extracting(row -> List.of(((Row.Parsed) row).columns()))
+                    .extracting(row -> List.of(((CsvRow.Parsed) row).columns()))
                     .containsExactly(List.of("a,b", "c\"d"), List.of("e\nf", "g"));
         }
 
@@ -99,7 +103,8 @@ class RowReaderFormatTest {
                     new CsvDialect(',', '"', CsvDialect.NONE, UTF_8, CsvDialect.NullIndicator.EMPTY_SEPARATORS);
             assertThat(Chunks.rest(reader(Chunks.of("a,,\"\"\n"), nulls)))
                     .singleElement()
-                    .satisfies(row -> assertThat(((Row.Parsed) row).columns()).containsExactly("a", null, ""));
+                    .satisfies(
+                            row -> assertThat(((CsvRow.Parsed) row).columns()).containsExactly("a", null, ""));
         }
 
         @Test
@@ -113,38 +118,38 @@ class RowReaderFormatTest {
 
         @Test
         void gives_up_one_line_and_goes_on_with_the_next() throws IOException {
-            List<Row> rows = Chunks.rest(reader("a,b\n\"c\" d,e\nf,g\n"));
+            List<CsvRow> rows = Chunks.rest(reader("a,b\n\"c\" d,e\nf,g\n"));
             assertThat(rows).hasSize(3);
             assertThat(rows.get(1))
-                    .isEqualTo(new Row.Malformed(
+                    .isEqualTo(new CsvRow.Malformed(
                             4, 2, "\"c\" d,e", "text between a closing quote and the next separator"));
-            assertThat(rows.get(2)).isInstanceOf(Row.Parsed.class);
+            assertThat(rows.get(2)).isInstanceOf(CsvRow.Parsed.class);
         }
 
         @Test
         void gives_up_the_first_line_of_a_row_of_several() throws IOException {
-            List<Row> rows = Chunks.rest(reader("\"a\nb\" c,d\ne,f\n"));
-            assertThat(rows).extracting(Row::text).containsExactly("\"a", "b\" c,d", "e,f");
-            assertThat(rows.get(0)).isInstanceOf(Row.Malformed.class);
-            assertThat(rows.get(1)).isInstanceOf(Row.Parsed.class);
+            List<CsvRow> rows = Chunks.rest(reader("\"a\nb\" c,d\ne,f\n"));
+            assertThat(rows).extracting(CsvRow::text).containsExactly("\"a", "b\" c,d", "e,f");
+            assertThat(rows.get(0)).isInstanceOf(CsvRow.Malformed.class);
+            assertThat(rows.get(1)).isInstanceOf(CsvRow.Parsed.class);
         }
 
         @Test
         void gives_up_no_more_than_one_line_for_a_quote_that_is_never_closed() throws IOException {
             RowReader reader = reader("\"a,b\nc,d\ne,f");
             assertThat(reader.next(true))
-                    .isEqualTo(new Row.Malformed(0, 1, "\"a,b", "the file ends inside a quoted or escaped column"));
+                    .isEqualTo(new CsvRow.Malformed(0, 1, "\"a,b", "the file ends inside a quoted or escaped column"));
             assertThat(reader.linesBefore()).isEqualTo(1);
-            assertThat(Chunks.rest(reader)).hasSize(2).allMatch(Row.Parsed.class::isInstance);
+            assertThat(Chunks.rest(reader)).hasSize(2).allMatch(CsvRow.Parsed.class::isInstance);
         }
 
         @Test
         void looks_for_a_closing_quote_no_further_than_a_row_may_be_long() throws IOException {
-            List<Row> rows = Chunks.rest(reader("\"a,b\n" + "c,d\n".repeat(100) + "\"e\",f\n"));
+            List<CsvRow> rows = Chunks.rest(reader("\"a,b\n" + "c,d\n".repeat(100) + "\"e\",f\n"));
             assertThat(rows).hasSize(102);
-            assertThat(((Row.Malformed) rows.get(0)).reason())
+            assertThat(((CsvRow.Malformed) rows.get(0)).reason())
                     .isEqualTo("a quote is opened and not closed within row.max.bytes=" + ROW_MAX);
-            assertThat(rows.subList(1, 102)).allMatch(Row.Parsed.class::isInstance);
+            assertThat(rows.subList(1, 102)).allMatch(CsvRow.Parsed.class::isInstance);
         }
 
         @Test
@@ -153,11 +158,11 @@ class RowReaderFormatTest {
             for (int i = 0; i < 50; i++) {
                 text.append("\"x\"y\nok,").append(i).append('\n');
             }
-            List<Row> rows = Chunks.rest(reader(text.toString()));
+            List<CsvRow> rows = Chunks.rest(reader(text.toString()));
             assertThat(rows).hasSize(100);
             for (int i = 0; i < 50; i++) {
-                assertThat(rows.get(2 * i)).isInstanceOf(Row.Malformed.class);
-                assertThat(((Row.Parsed) rows.get(2 * i + 1)).columns()).containsExactly("ok", String.valueOf(i));
+                assertThat(rows.get(2 * i)).isInstanceOf(CsvRow.Malformed.class);
+                assertThat(((CsvRow.Parsed) rows.get(2 * i + 1)).columns()).containsExactly("ok", String.valueOf(i));
             }
         }
     }
@@ -168,26 +173,26 @@ class RowReaderFormatTest {
         @Test
         void skips_it_without_holding_it_and_shows_its_beginning() throws IOException {
             String tooLong = "x".repeat(5 * ROW_MAX);
-            List<Row> rows = Chunks.rest(reader("a\n" + tooLong + "\r\nb\n"));
+            List<CsvRow> rows = Chunks.rest(reader("a\n" + tooLong + "\r\nb\n"));
             assertThat(rows).hasSize(3);
             assertThat(rows.get(1))
-                    .isEqualTo(new Row.Malformed(
+                    .isEqualTo(new CsvRow.Malformed(
                             2, 2, "x".repeat(ROW_MAX), "the line is longer than row.max.bytes=" + ROW_MAX));
-            assertThat(rows.get(2)).extracting(Row::line, Row::offset).containsExactly(3L, 2L + 5 * ROW_MAX + 2);
+            assertThat(rows.get(2)).extracting(CsvRow::line, CsvRow::offset).containsExactly(3L, 2L + 5 * ROW_MAX + 2);
         }
 
         @Test
         void takes_one_that_is_just_as_long_as_it_may_be() throws IOException {
             assertThat(Chunks.rest(reader("x".repeat(ROW_MAX) + "\r\n" + "y".repeat(ROW_MAX))))
                     .hasSize(2)
-                    .allMatch(Row.Parsed.class::isInstance);
+                    .allMatch(CsvRow.Parsed.class::isInstance);
         }
 
         @Test
         void skips_it_at_the_end_of_the_file_too() throws IOException {
             assertThat(Chunks.rest(reader("x".repeat(ROW_MAX + 1))))
                     .singleElement()
-                    .isInstanceOf(Row.Malformed.class);
+                    .isInstanceOf(CsvRow.Malformed.class);
         }
     }
 
@@ -197,15 +202,15 @@ class RowReaderFormatTest {
         @Test
         void calls_the_row_malformed_and_shows_the_rest_of_it() throws IOException {
             Chunks chunks = new Chunks(new byte[] {'a', (byte) 0xff, ',', 'b', '\n', 'c', '\n'}, 3);
-            List<Row> rows = Chunks.rest(reader(chunks, CsvDialect.RFC_4180));
+            List<CsvRow> rows = Chunks.rest(reader(chunks, CsvDialect.RFC_4180));
             assertThat(rows.get(0))
                     .isEqualTo(
-                            new Row.Malformed(
+                            new CsvRow.Malformed(
                                     0,
                                     1,
                                     "a\uFFFD,b",
                                     "bytes that are not UTF-8: set csv.file.charset, most likely to windows-1252, or csv.encoding.errors=replace"));
-            assertThat(rows.get(1)).isInstanceOf(Row.Parsed.class);
+            assertThat(rows.get(1)).isInstanceOf(CsvRow.Parsed.class);
         }
     }
 
@@ -220,7 +225,7 @@ class RowReaderFormatTest {
             assertThat(reader.next(false)).isNull();
             assertThat(reader.offset()).isEqualTo(4);
             chunks.append("\ne\"\n");
-            assertThat(((Row.Parsed) reader.next(false)).columns()).containsExactly("c", "d\ne");
+            assertThat(((CsvRow.Parsed) reader.next(false)).columns()).containsExactly("c", "d\ne");
             assertThat(reader.next(false)).isNull();
         }
 
@@ -241,8 +246,8 @@ class RowReaderFormatTest {
             RowReader reader = reader(chunks, CsvDialect.RFC_4180);
             assertThat(reader.next(false)).isNull();
             chunks.append("x\ny\n");
-            assertThat(reader.next(false)).isInstanceOf(Row.Malformed.class);
-            assertThat(((Row.Parsed) reader.next(false)).columns()).containsExactly("y");
+            assertThat(reader.next(false)).isInstanceOf(CsvRow.Malformed.class);
+            assertThat(((CsvRow.Parsed) reader.next(false)).columns()).containsExactly("y");
         }
     }
 

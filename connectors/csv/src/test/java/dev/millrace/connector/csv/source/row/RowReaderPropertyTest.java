@@ -59,8 +59,8 @@ class RowReaderPropertyTest {
     void reads_what_the_reference_reads_and_gives_up_one_line_where_it_gives_up(
             @ForAll("nastyText") String text, @ForAll @IntRange(min = 1, max = 9) int portion) throws IOException {
         List<List<String>> rows = new ArrayList<>();
-        for (Row row : Chunks.rest(reader(text, portion))) {
-            rows.add(row instanceof Row.Parsed parsed ? List.of(parsed.columns()) : null);
+        for (CsvRow row : Chunks.rest(reader(text, portion))) {
+            rows.add(row instanceof CsvRow.Parsed parsed ? List.of(parsed.columns()) : null);
         }
         assertThat(rows).isEqualTo(reference(text, REFERENCE));
     }
@@ -110,7 +110,7 @@ class RowReaderPropertyTest {
         var ranges = new RowReader(new Chunks(bytes, 64), dialect, 64, rowBytesMax, 0, 0);
         LongPredicate isWanted = offset -> offset / rangeBytes % 3 == 1;
 
-        for (Row row : Chunks.rest(whole)) {
+        for (CsvRow row : Chunks.rest(whole)) {
             if (isWanted.test(row.offset())) {
                 assertThat(ranges.advance(true, isWanted)).isTrue();
                 assertThat(described(ranges.row())).isEqualTo(described(row));
@@ -135,8 +135,8 @@ class RowReaderPropertyTest {
                 Set.of(CsvDialect.Leniency.IGNORE_BLANKS));
         Chunks chunks = new Chunks(ascii.getBytes(StandardCharsets.UTF_8), portion);
         List<List<String>> rows = new ArrayList<>();
-        for (Row row : Chunks.rest(new RowReader(chunks, dialect, 1, ROW_MAX, 0, 0))) {
-            rows.add(row instanceof Row.Parsed parsed ? List.of(parsed.columns()) : null);
+        for (CsvRow row : Chunks.rest(new RowReader(chunks, dialect, 1, ROW_MAX, 0, 0))) {
+            rows.add(row instanceof CsvRow.Parsed parsed ? List.of(parsed.columns()) : null);
         }
         assertThat(rows)
                 .isEqualTo(reference(
@@ -155,7 +155,7 @@ class RowReaderPropertyTest {
             }
         }
         assertThat(Chunks.rest(reader(text.toString(), portion)))
-                .extracting(row -> List.of(((Row.Parsed) row).columns()))
+                .extracting(row -> List.of(((CsvRow.Parsed) row).columns()))
                 .isEqualTo(table);
     }
 
@@ -187,7 +187,7 @@ class RowReaderPropertyTest {
         List<String> rows = new ArrayList<>();
         for (int i = 0; i < bytes.length; i++) {
             file.append(bytes[i]);
-            for (Row row = reader.next(false); row != null; row = reader.next(false)) {
+            for (CsvRow row = reader.next(false); row != null; row = reader.next(false)) {
                 rows.add(described(row));
             }
         }
@@ -203,7 +203,7 @@ class RowReaderPropertyTest {
                 new Chunks(text.getBytes(StandardCharsets.UTF_8), portion), CsvDialect.RFC_4180, 1, ROW_MAX, 0, 0);
     }
 
-    private static String described(Row row) {
+    private static String described(CsvRow row) {
         return row.offset() + ":" + row.line() + ":" + row.text() + ":"
                 + row.getClass().getSimpleName();
     }

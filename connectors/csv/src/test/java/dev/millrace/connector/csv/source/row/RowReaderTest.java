@@ -32,7 +32,7 @@ class RowReaderTest {
 
     private static List<List<String>> columns(RowReader reader) throws IOException {
         return Chunks.rest(reader).stream()
-                .map(row -> Arrays.asList(((Row.Parsed) row).columns()))
+                .map(row -> Arrays.asList(((CsvRow.Parsed) row).columns()))
                 .toList();
     }
 
@@ -65,7 +65,9 @@ class RowReaderTest {
         void count_as_lines() throws IOException {
             RowReader reader = reader(CsvDialect.RFC_4180, "a\n \n,\nb\n".getBytes(UTF_8), 1);
             reader.next(true);
-            assertThat(reader.next(true)).extracting(Row::line, Row::offset).containsExactly(4L, 6L);
+            assertThat(reader.next(true))
+                    .extracting(CsvRow::line, CsvRow::offset)
+                    .containsExactly(4L, 6L);
         }
     }
 
@@ -123,11 +125,11 @@ class RowReaderTest {
         void gives_the_rows_of_the_same_text_at_their_place_in_the_file() throws IOException {
             for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
                 byte[] bytes = bytes(charset);
-                List<Row> rows = Chunks.rest(reader(dialect(charset, CsvDialect.NONE), bytes, 3));
+                List<CsvRow> rows = Chunks.rest(reader(dialect(charset, CsvDialect.NONE), bytes, 3));
                 assertThat(rows).hasSize(7);
-                assertThat(((Row.Parsed) rows.get(1)).columns()).containsExactly("1", "ä\n😀");
-                assertThat(((Row.Malformed) rows.get(5)).reason()).contains("not " + charset);
-                for (Row row : rows) {
+                assertThat(((CsvRow.Parsed) rows.get(1)).columns()).containsExactly("1", "ä\n😀");
+                assertThat(((CsvRow.Malformed) rows.get(5)).reason()).contains("not " + charset);
+                for (CsvRow row : rows) {
                     String beginning = new String(bytes, (int) row.offset(), 2, charset);
                     assertThat(row.text()).startsWith(beginning);
                 }
@@ -138,7 +140,7 @@ class RowReaderTest {
         void goes_on_at_any_row() throws IOException {
             CsvDialect dialect = dialect(UTF_16LE, CsvDialect.NONE);
             byte[] bytes = bytes(UTF_16LE);
-            List<Row> whole = Chunks.rest(reader(dialect, bytes, 5));
+            List<CsvRow> whole = Chunks.rest(reader(dialect, bytes, 5));
             RowReader reader = reader(dialect, bytes, 5);
             for (int read = 1; read <= whole.size(); read++) {
                 reader.next(true);
@@ -146,7 +148,7 @@ class RowReaderTest {
                 Chunks left = new Chunks(Arrays.copyOfRange(bytes, offset, bytes.length), 7);
                 RowReader resumed = new RowReader(left, dialect, 9, ROW_MAX, offset, reader.linesBefore());
                 assertThat(Chunks.rest(resumed))
-                        .extracting(Row::offset, Row::line, Row::text)
+                        .extracting(CsvRow::offset, CsvRow::line, CsvRow::text)
                         .isEqualTo(whole.subList(read, whole.size()).stream()
                                 .map(row -> org.assertj.core.groups.Tuple.tuple(row.offset(), row.line(), row.text()))
                                 .toList());
@@ -161,7 +163,7 @@ class RowReaderTest {
             int rows = 0;
             for (byte one : bytes) {
                 chunks.append(one);
-                for (Row row = reader.next(false); row != null; row = reader.next(false)) {
+                for (CsvRow row = reader.next(false); row != null; row = reader.next(false)) {
                     assertThat(row.text()).isEqualTo(rows++ == 0 ? "a" : "😀");
                 }
             }

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.postgres;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,8 +24,8 @@ final class BinaryCopy {
     }
 
     /** Returns whether each value has a binary form. */
-    boolean takes(List<Row> rows) {
-        for (Row row : rows) {
+    boolean takes(List<SinkRow> rows) {
+        for (SinkRow row : rows) {
             if (!takes(row.values())) {
                 return false;
             }
@@ -44,10 +44,10 @@ final class BinaryCopy {
     }
 
     /** @param into the quoted table with its list of columns */
-    void send(Connection connection, String into, List<Row> rows) throws SQLException {
+    void send(Connection connection, String into, List<SinkRow> rows) throws SQLException {
         try (CopyStream out = new CopyStream(connection, "COPY " + into + " FROM STDIN (FORMAT binary)")) {
             out.write(HEADER, 0, HEADER.length);
-            for (Row row : rows) {
+            for (SinkRow row : rows) {
                 row(row.values(), out);
             }
             out.reserve(Short.BYTES).putShort(TRAILER);

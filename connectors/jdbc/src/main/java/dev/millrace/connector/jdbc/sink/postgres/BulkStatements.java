@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.postgres;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
@@ -65,15 +65,15 @@ public final class BulkStatements {
      *
      * @param rows upserts with each key once
      */
-    public boolean execute(List<Row> rows) throws SQLException {
-        Row.Action action = rows.get(0).action();
-        if (action == Row.Action.UPDATE) {
+    public boolean execute(List<SinkRow> rows) throws SQLException {
+        SinkRow.Action action = rows.get(0).action();
+        if (action == SinkRow.Action.UPDATE) {
             // Of two rows whose keys are equal only to the database, a join would apply any one.
             return false;
         }
         Target target = rows.get(0).target();
         BulkTable table = table(target.table());
-        if (action == Row.Action.INSERT ? !table.takesCopy(target) : !table.takesArrays(target)) {
+        if (action == SinkRow.Action.INSERT ? !table.takesCopy(target) : !table.takesArrays(target)) {
             return false;
         }
         String name = dialect.quote(target.table());
@@ -107,7 +107,7 @@ public final class BulkStatements {
     }
 
     /** COPY takes the server less than half the time of an upsert. Returns false, without any change, if a row meets another. */
-    private boolean copiesNew(@Nullable BinaryCopy binary, String into, List<Row> rows) throws SQLException {
+    private boolean copiesNew(@Nullable BinaryCopy binary, String into, List<SinkRow> rows) throws SQLException {
         Savepoint before = connection.setSavepoint();
         try {
             copy(binary, into, rows);
@@ -122,7 +122,7 @@ public final class BulkStatements {
         }
     }
 
-    private void copy(@Nullable BinaryCopy binary, String into, List<Row> rows) throws SQLException {
+    private void copy(@Nullable BinaryCopy binary, String into, List<SinkRow> rows) throws SQLException {
         if (binary != null && binary.takes(rows)) {
             binary.send(connection, into, rows);
         } else {
@@ -153,11 +153,11 @@ public final class BulkStatements {
                 : "CAST(unnest(CAST(? AS text[])) AS " + type.name() + ")";
     }
 
-    private void sendArrays(String sql, List<Row> rows) throws SQLException {
+    private void sendArrays(String sql, List<SinkRow> rows) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int column = 0; column < rows.get(0).values().length; column++) {
                 List<@Nullable Object> values = new ArrayList<>(rows.size());
-                for (Row row : rows) {
+                for (SinkRow row : rows) {
                     values.add(row.values()[column]);
                 }
                 statement.setString(column + 1, PostgresText.array(values, ','));

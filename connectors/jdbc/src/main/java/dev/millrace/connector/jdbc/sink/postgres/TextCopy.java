@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.PostgresText;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,9 +15,9 @@ final class TextCopy {
     private TextCopy() {}
 
     /** @param into the quoted table with its list of columns */
-    static void send(Connection connection, String into, List<Row> rows) throws SQLException {
+    static void send(Connection connection, String into, List<SinkRow> rows) throws SQLException {
         try (CopyStream out = new CopyStream(connection, "COPY " + into + " FROM STDIN")) {
-            for (Row row : rows) {
+            for (SinkRow row : rows) {
                 row(row.values(), out);
             }
             out.finish();

@@ -75,11 +75,11 @@ public final class Alterations {
      * Removes NOT NULL from the columns that a refused row has no value for, if the settings allow it. Returns whether there
      * was one.
      */
-    public boolean allowNulls(Row row) {
+    public boolean allowNulls(SinkRow row) {
         if (!tables.relaxes(row.target().table())) {
             return false;
         }
-        boolean inserts = row.action() != Row.Action.UPDATE;
+        boolean inserts = row.action() != SinkRow.Action.UPDATE;
         boolean altered = false;
         for (TableColumn column : row.target().definition().columns().values()) {
             int index = row.target().indexOf(column.name());

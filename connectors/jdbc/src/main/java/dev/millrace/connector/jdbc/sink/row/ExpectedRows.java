@@ -123,7 +123,7 @@ public final class ExpectedRows {
     }
 
     public TargetRow.Effect effect(int keys) {
-        return keys > 0 && (rules.action() == Row.Action.UPSERT || rules.deletes())
+        return keys > 0 && (rules.action() == SinkRow.Action.UPSERT || rules.deletes())
                 ? TargetRow.Effect.REPLACES
                 : TargetRow.Effect.ADDS;
     }

@@ -152,14 +152,14 @@ public final class Mismatches {
             if (needsValue
                     && !written.contains(column.name())
                     && !mayBeOfKey(column, shape.record())
-                    && rules.action() != Row.Action.UPDATE
+                    && rules.action() != SinkRow.Action.UPDATE
                     && !tables.relaxes(table.name())) {
                 found.add(place(table.name(), column) + " needs a value, and the rows of "
                         + shape.record().topic()
                         + " have no such field; give it a default, allow null, or add the field with select");
             }
         }
-        if (rules.action() == Row.Action.UPSERT
+        if (rules.action() == SinkRow.Action.UPSERT
                 && !key.isEmpty()
                 && !key.contains(null)
                 && lacksUniqueKey(table, key, !shape.groups().isEmpty())) {

@@ -111,7 +111,7 @@ public final class RowMaker {
      *
      * @throws RowException when it can't become a row of its table
      */
-    public Row make(SinkRecord record) throws RowException {
+    public SinkRow make(SinkRecord record) throws RowException {
         Mapping mapping = mappings.of(record);
         Target target = mapping.target();
 
@@ -139,13 +139,18 @@ public final class RowMaker {
             if (described != null) {
                 described.searchIndexes().onDelete(target.table(), target.columns(), values);
             }
-            return new Row(
-                    Row.Action.DELETE, new Target(target.definition(), target.columns(), 0), values, null, equalRows);
+            return new SinkRow(
+                    SinkRow.Action.DELETE,
+                    new Target(target.definition(), target.columns(), 0),
+                    values,
+                    null,
+                    equalRows);
         }
         if (!whole) {
             return partial(target, values);
         }
-        return new Row(record.value() == null ? Row.Action.DELETE : rules.actionOf(record), target, values, null);
+        return new SinkRow(
+                record.value() == null ? SinkRow.Action.DELETE : rules.actionOf(record), target, values, null);
     }
 
     /** Creates a missing table, or the missing columns of an empty one, from the {@link TableDescription} in a record, if it has one. */
@@ -322,7 +327,7 @@ public final class RowMaker {
     }
 
     /** Returns an update without the unavailable values. In place of an upsert, it must find its row. */
-    private Row partial(Target target, @Nullable Object[] values) {
+    private SinkRow partial(Target target, @Nullable Object[] values) {
         List<TableColumn> columns = new ArrayList<>();
         List<@Nullable Object> kept = new ArrayList<>();
         String unavailable = null;
@@ -334,11 +339,11 @@ public final class RowMaker {
                 kept.add(values[i]);
             }
         }
-        return new Row(
-                Row.Action.UPDATE,
+        return new SinkRow(
+                SinkRow.Action.UPDATE,
                 target.with(columns),
                 kept.toArray(),
-                rules.action() == Row.Action.UPSERT ? unavailable : null);
+                rules.action() == SinkRow.Action.UPSERT ? unavailable : null);
     }
 
     private Mapping firstMapping(SinkRecord record) throws RowException {
@@ -363,11 +368,11 @@ public final class RowMaker {
             }
         }
         Target target = new Target(all.definition(), columns, all.keys(), tables.isSearched(shape, all));
-        if (rules.action() == Row.Action.UPDATE && !deletes && columns.size() == all.keys()) {
+        if (rules.action() == SinkRow.Action.UPDATE && !deletes && columns.size() == all.keys()) {
             throw new ConnectException("table " + target.table()
                     + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");
         }
-        if (rules.action() == Row.Action.UPSERT && !deletes && all.keys() > 0 && !target.isSearched()) {
+        if (rules.action() == SinkRow.Action.UPSERT && !deletes && all.keys() > 0 && !target.isSearched()) {
             tables.requireUniqueKey(target);
         }
         Map<String, ColumnDefinition> own = tables.ownColumns(shape.record());

@@ -18,7 +18,7 @@ public record RowRules(
         TableNames tables,
         PrimaryKey primaryKey,
         Fields fields,
-        Row.Action action,
+        SinkRow.Action action,
         boolean deletes,
         ZoneId zone,
         ZoneId dateZone) {
@@ -41,12 +41,12 @@ public record RowRules(
     }
 
     /** Returns the action of a record with a value. */
-    Row.Action actionOf(SinkRecord record) {
-        return primaryKey.isAbsentFrom(record) ? Row.Action.INSERT : action;
+    SinkRow.Action actionOf(SinkRecord record) {
+        return primaryKey.isAbsentFrom(record) ? SinkRow.Action.INSERT : action;
     }
 
     /** Returns whether a record may be written twice. */
     public boolean isIdempotent(SinkRecord record) {
-        return actionOf(record) != Row.Action.INSERT;
+        return actionOf(record) != SinkRow.Action.INSERT;
     }
 }

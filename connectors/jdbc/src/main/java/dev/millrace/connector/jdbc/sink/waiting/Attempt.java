@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter.Outcome;
 import dev.millrace.connector.jdbc.sink.waiting.WriteOrder.Step;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
@@ -70,8 +70,8 @@ final class Attempt {
     }
 
     /** Returns the rows, and then updates for those with nulls, unless a later change has replaced them. */
-    private static List<Row> rows(List<Step> steps) {
-        List<Row> rows = new ArrayList<>();
+    private static List<SinkRow> rows(List<Step> steps) {
+        List<SinkRow> rows = new ArrayList<>();
         Set<WaitingRow.Identity> unfinished = new HashSet<>();
         for (Step step : steps) {
             rows.add(step.waiting().row().withNulls(step.nulls()));
@@ -79,14 +79,14 @@ final class Attempt {
                 unfinished.add(step.waiting().identity);
             }
         }
-        Map<WaitingRow.Identity, List<Row>> updates = new HashMap<>();
+        Map<WaitingRow.Identity, List<SinkRow>> updates = new HashMap<>();
         for (Step step : steps) {
             if (unfinished.contains(step.waiting().identity)) {
-                List<Row> ofRow = updates.computeIfAbsent(step.waiting().identity, identity -> new ArrayList<>());
+                List<SinkRow> ofRow = updates.computeIfAbsent(step.waiting().identity, identity -> new ArrayList<>());
                 if (step.waiting().deletes()) {
                     ofRow.clear();
                 } else {
-                    ofRow.add(step.waiting().row().as(Row.Action.UPDATE));
+                    ofRow.add(step.waiting().row().as(SinkRow.Action.UPDATE));
                 }
             }
         }
@@ -116,9 +116,9 @@ final class Attempt {
         write(List.of(), superseded);
     }
 
-    private static boolean replaces(Row later, Row earlier) {
-        return later.action() == Row.Action.DELETE
-                || (later.action() == Row.Action.UPSERT
+    private static boolean replaces(SinkRow later, SinkRow earlier) {
+        return later.action() == SinkRow.Action.DELETE
+                || (later.action() == SinkRow.Action.UPSERT
                         && later.target().columns().containsAll(earlier.target().columns()));
     }
 
@@ -129,7 +129,7 @@ final class Attempt {
                 .collect(Collectors.toCollection(ArrayList::new));
         Set<TableName> tables = deletes.stream().map(WaitingRow::table).collect(Collectors.toSet());
         deletes.removeIf(row -> !tables.contains(row.awaitedTable()));
-        List<Row> rows = new ArrayList<>();
+        List<SinkRow> rows = new ArrayList<>();
         Set<ForeignKey> firm = new HashSet<>();
         for (WaitingRow row : deletes) {
             Set<TableColumn> cleared = new LinkedHashSet<>();
@@ -156,7 +156,7 @@ final class Attempt {
         write(rows, deletes);
     }
 
-    private Outcome write(List<Row> rows, List<WaitingRow> done) {
+    private Outcome write(List<SinkRow> rows, List<WaitingRow> done) {
         Outcome outcome = done.isEmpty() ? Outcome.WRITTEN : writer.write(rows, done);
         if (outcome == Outcome.WRITTEN) {
             done.forEach(row -> row.partition.remove(row));

@@ -3,7 +3,7 @@ package dev.millrace.connector.jdbc.sink.waiting;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -58,8 +58,8 @@ public final class ForeignKeys {
                 .toList());
     }
 
-    List<Link> links(Row row) {
-        boolean deletes = row.action() == Row.Action.DELETE;
+    List<Link> links(SinkRow row) {
+        boolean deletes = row.action() == SinkRow.Action.DELETE;
         TableName table = row.target().table();
         List<Link> links = new ArrayList<>();
         for (ForeignKey key : of(table)) {

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableName;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -13,7 +13,7 @@ public final class WaitingRow {
     /** Identifies a row of a table. The changes of one row keep their order. */
     record Identity(TableName table, Key key) {
 
-        static @Nullable Identity of(Row row) {
+        static @Nullable Identity of(SinkRow row) {
             Key key = row.key();
             return key == null ? null : new Identity(row.target().table(), key);
         }
@@ -33,7 +33,7 @@ public final class WaitingRow {
     final long sinceMs;
     final long bytes;
     private final SinkRecord record;
-    private final Row row;
+    private final SinkRow row;
     State state = State.QUEUED;
 
     /** The key that blocks it; null if that is not known. */
@@ -43,7 +43,7 @@ public final class WaitingRow {
     /** Whether it refers to itself through other rows, and no key among them can be opened. */
     boolean inCycle;
 
-    WaitingRow(WaitingPartition partition, SinkRecord record, Row row, long sinceMs) {
+    WaitingRow(WaitingPartition partition, SinkRecord record, SinkRow row, long sinceMs) {
         this.partition = partition;
         this.record = record;
         this.row = row;
@@ -56,7 +56,7 @@ public final class WaitingRow {
         return record;
     }
 
-    public Row row() {
+    public SinkRow row() {
         return row;
     }
 
@@ -65,7 +65,7 @@ public final class WaitingRow {
     }
 
     boolean deletes() {
-        return row.action() == Row.Action.DELETE;
+        return row.action() == SinkRow.Action.DELETE;
     }
 
     void block(@Nullable ForeignKey key) {

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +80,7 @@ public final class WaitingRows implements AutoCloseable {
     }
 
     /** Returns whether an earlier change of the same row waits. */
-    public boolean hasChangeOf(TopicPartition partition, Row row) {
+    public boolean hasChangeOf(TopicPartition partition, SinkRow row) {
         WaitingPartition waiting = own.get(partition);
         if (waiting == null) {
             return false;
@@ -90,7 +90,7 @@ public final class WaitingRows implements AutoCloseable {
         }
     }
 
-    public void add(TopicPartition partition, SinkRecord record, Row row) {
+    public void add(TopicPartition partition, SinkRecord record, SinkRow row) {
         synchronized (room) {
             WaitingPartition waiting = own.computeIfAbsent(partition, absent -> new WaitingPartition());
             room.partitions.put(partition, waiting);
@@ -231,7 +231,7 @@ public final class WaitingRows implements AutoCloseable {
         whileUnchanged(() -> {
             for (WaitingPartition partition : own.values()) {
                 for (WaitingRow old : List.copyOf(partition.rows.values())) {
-                    Row row = writer.remake(old);
+                    SinkRow row = writer.remake(old);
                     partition.remove(old);
                     if (row != null) {
                         partition.add(new WaitingRow(partition, old.record(), row, old.sinceMs));

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public interface WaitingWriter {
     }
 
     /** Writes rows in one transaction, which also ends the wait of some records. */
-    Outcome write(List<Row> rows, List<WaitingRow> done);
+    Outcome write(List<SinkRow> rows, List<WaitingRow> done);
 
     /**
      * Writes a row of this task, or sets its record aside. Returns false if a foreign key blocks it and it may wait on.
@@ -26,5 +26,5 @@ public interface WaitingWriter {
 
     /** Returns the row of a waiting record for the tables as they are; null if the record was set aside. */
     @Nullable
-    Row remake(WaitingRow row);
+    SinkRow remake(WaitingRow row);
 }

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
 import dev.millrace.connector.jdbc.sink.row.Key;
-import dev.millrace.connector.jdbc.sink.row.Row;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -190,7 +190,7 @@ final class WriteOrder {
             }
         }
         for (Edge edge : cycle) {
-            Row row = edge.child().waiting.row();
+            SinkRow row = edge.child().waiting.row();
             List<TableColumn> nullable =
                     edge.key() == null || row.key() == null ? List.of() : nullable(row.target(), edge.key());
             if (!nullable.isEmpty()) {

@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Page;
 import dev.millrace.connector.jdbc.source.scan.Range;
-import dev.millrace.connector.jdbc.source.scan.Row;
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import dev.millrace.connector.jdbc.source.scan.SortedRows;
 import dev.millrace.rows.Printable;
 import java.sql.Connection;
@@ -173,11 +173,11 @@ public final class KeysetRows implements SortedRows {
     @Override
     public Page writtenKeys(Range range, int limit) {
         return session.query(queries.keys(range, limit), Connection.TRANSACTION_READ_UNCOMMITTED, result -> {
-            List<Row> keys = new ArrayList<>();
+            List<ScannedRow> keys = new ArrayList<>();
             long roomBytes = heap.pageBytes();
             while (roomBytes > 0 && result.next()) {
                 Key key = queries.readKey(result, 0);
-                keys.add(Row.unread(key));
+                keys.add(ScannedRow.unread(key));
                 roomBytes -= PageReader.bytes(key);
             }
             return new Page(keys, roomBytes <= 0 || keys.size() == limit);

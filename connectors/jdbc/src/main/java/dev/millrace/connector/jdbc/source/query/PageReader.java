@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.source.dialect.Transfer;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Page;
-import dev.millrace.connector.jdbc.source.scan.Row;
+import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -50,7 +50,7 @@ final class PageReader {
 
     /** Reads rows until they have this size. */
     Page read(long pageBytes, Gate gate) throws SQLException {
-        List<Row> rows = new ArrayList<>();
+        List<ScannedRow> rows = new ArrayList<>();
         long bytes = 0;
         while (wideBytes >= 0 && bytes < pageBytes) {
             if (rows.isEmpty()) {
@@ -59,13 +59,13 @@ final class PageReader {
             Key key = queries.readKey(result, fieldCount);
             if (wideBytes > 0) {
                 if (!gate.admits(key, wideBytes)) {
-                    rows.add(Row.unread(key));
+                    rows.add(ScannedRow.unread(key));
                     break;
                 }
                 selection.enterWideRow(result, lastColumn);
             }
             Struct value = reader.read(result);
-            rows.add(new Row(key, value));
+            rows.add(new ScannedRow(key, value));
             bytes += bytes(key) + bytes(value);
             wideBytes = selection.next(result, lastColumn);
         }

@@ -16,7 +16,7 @@ public final class Cursor {
     public interface Output {
 
         /** Takes rows that lead from one position to another; to the same one if their group goes on. */
-        void accept(List<Row> rows, Position before, Position after);
+        void accept(List<ScannedRow> rows, Position before, Position after);
 
         /** Announces that the next rows begin a group that may come in parts. After a failure it begins again. */
         default void beginGroup() {}
@@ -115,7 +115,7 @@ public final class Cursor {
     }
 
     private Progress advance(Page page) {
-        List<Row> read = page.rows();
+        List<ScannedRow> read = page.rows();
         int growthMax = rows.isIndexed() ? INDEXED_GROWTH_MAX : GROWTH_MAX;
         pageRows = Math.max(pageRowsMin, Math.min(2 * read.size(), growthMax * firstPageRows));
         if (read.isEmpty()) {
@@ -125,7 +125,7 @@ public final class Cursor {
         return page.hasMore() ? Progress.MORE : Progress.END;
     }
 
-    private void moveTo(Position next, List<Row> read) {
+    private void moveTo(Position next, List<ScannedRow> read) {
         output.accept(read, position, next);
         position = next;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param hasMore whether the range may have further rows
  */
-public record Page(List<Row> rows, boolean hasMore) {
+public record Page(List<ScannedRow> rows, boolean hasMore) {
 
     public boolean endsWithUnreadRow() {
         return !rows.isEmpty() && rows.get(rows.size() - 1).isUnread();
@@ -39,7 +39,7 @@ public record Page(List<Row> rows, boolean hasMore) {
      * @param all the first rows of the range including uncommitted ones, read before this page
      */
     Page beforeUncommitted(Page all) {
-        List<Key> written = all.rows.stream().map(Row::key).toList();
+        List<Key> written = all.rows.stream().map(ScannedRow::key).toList();
         Map<Key, Integer> ends = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             ends.put(rows.get(i).key(), i + 1);

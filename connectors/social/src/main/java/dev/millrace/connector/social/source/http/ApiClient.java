@@ -35,7 +35,7 @@ public final class ApiClient {
     private final Map<String, Long> limitedUntilMsByPath = new HashMap<>();
     private final String userAgent;
     private final Token token;
-    private final Failures failures;
+    private final HttpErrors failures;
     private final Duration timeout;
     private final int messageLengthMax;
     private final Time time;
@@ -43,7 +43,7 @@ public final class ApiClient {
     public ApiClient(String userAgent, Token token, Duration timeout, int messageLengthMax, Time time) {
         this.userAgent = userAgent;
         this.token = token;
-        this.failures = new Failures(token);
+        this.failures = new HttpErrors(token);
         this.timeout = timeout;
         this.messageLengthMax = messageLengthMax;
         this.time = time;

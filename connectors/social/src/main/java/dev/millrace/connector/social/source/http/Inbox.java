@@ -17,9 +17,9 @@ final class Inbox<T> {
 
     private final BlockingQueue<Signal<T>> signals = new LinkedBlockingQueue<>();
     private final long timeoutMs;
-    private final Failures failures;
+    private final HttpErrors failures;
 
-    Inbox(long timeoutMs, Failures failures) {
+    Inbox(long timeoutMs, HttpErrors failures) {
         this.timeoutMs = timeoutMs;
         this.failures = failures;
     }

@@ -4,13 +4,13 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 
 /** A row with its place in the scan. */
-public record Row(Key key, Struct value) {
+public record ScannedRow(Key key, Struct value) {
 
     private static final Struct UNREAD = new Struct(SchemaBuilder.struct().build());
 
     /** Returns a row of which only the key is known. */
-    public static Row unread(Key key) {
-        return new Row(key, UNREAD);
+    public static ScannedRow unread(Key key) {
+        return new ScannedRow(key, UNREAD);
     }
 
     @SuppressWarnings("ReferenceEquality")

@@ -6,7 +6,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The definitions of the settings. Names are those of the widely used Elasticsearch sink where it has the setting. */
-public final class Settings {
+public final class SinkSettings {
 
     static final String INDEX = "index.name.format";
     static final String INDEX_MAPPING = "topic.to.index.mapping";
@@ -246,5 +246,5 @@ public final class Settings {
         }
     }
 
-    private Settings() {}
+    private SinkSettings() {}
 }

@@ -8,14 +8,14 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 
 /** Converts error responses and I/O errors to one-line exceptions. These have no cause, which could contain the token. */
-final class Failures {
+final class HttpErrors {
 
     private static final List<String> REASON_FIELDS =
             List.of("/errors/0/message", "/errors/0/detail", "/detail", "/error", "/title");
 
     private final Token token;
 
-    Failures(Token token) {
+    HttpErrors(Token token) {
         this.token = token;
     }
 

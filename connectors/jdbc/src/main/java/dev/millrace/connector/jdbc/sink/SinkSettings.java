@@ -6,7 +6,7 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The definitions of the settings. Names are those of the widely used JDBC sinks where these have the setting. */
-public final class Settings {
+public final class SinkSettings {
 
     static final String NAME = "name";
     static final String INSERT_MODE = "insert.mode";
@@ -241,5 +241,5 @@ public final class Settings {
                     "The time after which a transaction that waits for its worker is rolled back, so that the locks of a lost"
                             + " worker don't block its successor; 0 for no limit.");
 
-    private Settings() {}
+    private SinkSettings() {}
 }

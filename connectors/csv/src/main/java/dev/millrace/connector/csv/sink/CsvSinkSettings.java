@@ -5,7 +5,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The definitions of the settings. Those of rows have the names of the CSV source. */
-final class Settings {
+final class CsvSinkSettings {
     static final String HEADER = "csv.first.row.as.header";
     static final String SEPARATOR = "csv.separator.char";
     static final String QUOTE = "csv.quote.char";
@@ -65,5 +65,5 @@ final class Settings {
                     "Whether text that a spreadsheet would run as a formula is written unchanged. Otherwise an apostrophe"
                             + " precedes it.");
 
-    private Settings() {}
+    private CsvSinkSettings() {}
 }

@@ -7,14 +7,14 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The definitions that the plugins share. */
-final class Settings {
+final class SharedSettings {
 
     static final String VERSION =
-            Objects.requireNonNullElse(Settings.class.getPackage().getImplementationVersion(), "dev");
+            Objects.requireNonNullElse(SharedSettings.class.getPackage().getImplementationVersion(), "dev");
 
     static final String SQL_RULES = "sql.rules";
 
-    private Settings() {}
+    private SharedSettings() {}
 
     static ConfigDef withSqlRules(ConfigDef definition) {
         return definition.define(

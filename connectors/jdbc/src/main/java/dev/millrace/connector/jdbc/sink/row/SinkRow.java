@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param unavailable a column that the record has no value for, so that the row must exist; null for a whole row
  * @param equalRows for the delete of one row without a key, the number of equal rows that stay
  */
-public record Row(
+public record SinkRow(
         Action action,
         Target target,
         @Nullable Object[] values,
         @Nullable String unavailable,
         long equalRows) {
 
-    public Row(Action action, Target target, @Nullable Object[] values, @Nullable String unavailable) {
+    public SinkRow(Action action, Target target, @Nullable Object[] values, @Nullable String unavailable) {
         this(action, target, values, unavailable, 0);
     }
 
@@ -93,10 +93,10 @@ public record Row(
     }
 
     /** Returns the last row of each key, in the place of the key's first. The rows have the same key columns. */
-    public static List<Row> lastOfEachKey(List<Row> rows) {
+    public static List<SinkRow> lastOfEachKey(List<SinkRow> rows) {
         int keys = rows.get(0).target().keys();
-        Map<@Nullable Object, Row> last = new LinkedHashMap<>(2 * rows.size());
-        for (Row row : rows) {
+        Map<@Nullable Object, SinkRow> last = new LinkedHashMap<>(2 * rows.size());
+        for (SinkRow row : rows) {
             last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
         }
         return last.size() == rows.size() ? rows : List.copyOf(last.values());
@@ -117,23 +117,23 @@ public record Row(
         return target.keys() > 0;
     }
 
-    public Row as(Action other) {
-        return new Row(other, target, values, null);
+    public SinkRow as(Action other) {
+        return new SinkRow(other, target, values, null);
     }
 
     /** Returns this row with null in some of its columns. */
-    public Row withNulls(Collection<String> columns) {
+    public SinkRow withNulls(Collection<String> columns) {
         @Nullable Object[] changed = values.clone();
         columns.forEach(column -> changed[target.indexOf(column)] = null);
-        return new Row(action, target, changed, unavailable);
+        return new SinkRow(action, target, changed, unavailable);
     }
 
     /** Returns an update that sets other columns of this row to null. */
-    public Row clearing(List<TableColumn> others) {
+    public SinkRow clearing(List<TableColumn> others) {
         List<TableColumn> columns = new ArrayList<>(target.columns());
         columns.addAll(others);
         @Nullable Object[] cleared = new Object[columns.size()];
         System.arraycopy(values, 0, cleared, 0, values.length);
-        return new Row(Action.UPDATE, target.with(columns), cleared, null);
+        return new SinkRow(Action.UPDATE, target.with(columns), cleared, null);
     }
 }

@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 /** A row of a file. */
-public sealed interface Row {
+public sealed interface CsvRow {
 
     /** Returns the position of its first byte in the file. */
     long offset();
@@ -13,12 +13,12 @@ public sealed interface Row {
     String text();
 
     /** A row with columns. {@link RowShape} checks their values. */
-    record Parsed(long offset, long line, String text, String[] columns) implements Row {}
+    record Parsed(long offset, long line, String text, String[] columns) implements CsvRow {}
 
     /**
      * A row that can't be split into columns.
      *
      * @param text the printable part: invalid bytes are replaced, and long lines are cut
      */
-    record Malformed(long offset, long line, String text, String reason) implements Row {}
+    record Malformed(long offset, long line, String text, String reason) implements CsvRow {}
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.ConfigDef;
  * <p>Settings of a field are {@code field.NAME.SETTING}. The definition has a key for each field that the config names, so
  * that a validation shows which settings are known.
  */
-public final class Settings {
+public final class CsvSourceSettings {
     static final String FIRST_ROW_AS_HEADER = "csv.first.row.as.header";
     static final String COLUMNS = "csv.columns";
     static final String SEPARATOR = "csv.separator.char";
@@ -47,7 +47,7 @@ public final class Settings {
     /** The limit of Java arrays is 2 GiB; brokers refuse smaller records. */
     private static final int ROW_BYTES_LIMIT = 1 << 30;
 
-    private Settings() {}
+    private CsvSourceSettings() {}
 
     public static ConfigDef definition(Map<String, String> properties) {
         ConfigDef definition = ParserSettings.define(SchemaSettings.define(FileSettings.definition(".*\\.csv")))

@@ -19,9 +19,9 @@ import org.eclipse.aether.transfer.ChecksumFailureException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns Maven's nested exceptions into one line with the file, the cause and the remedy. */
-final class Failures {
+final class MavenErrors {
 
-    private Failures() {}
+    private MavenErrors() {}
 
     static String describe(Exception failure, List<RemoteRepository> repositories) {
         List<Throwable> causes = causes(failure);
@@ -37,7 +37,7 @@ final class Failures {
         }
         if (!transfers.isEmpty()) {
             return name(transfers.get(0).getArtifact()) + " is not in "
-                    + repositories.stream().map(Failures::address).collect(Collectors.joining(" or "))
+                    + repositories.stream().map(MavenErrors::address).collect(Collectors.joining(" or "))
                     + ": check the name and the version, or add its repository with --repository";
         }
         return failure.getMessage() + ": " + message(causes.get(causes.size() - 1)) + "; try another version";
