@@ -86,10 +86,6 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    Path path() {
-        return path;
-    }
-
     /** cluster.id; null for a new directory. */
     @Nullable
     String clusterId() {

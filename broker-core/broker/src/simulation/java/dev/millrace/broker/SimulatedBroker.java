@@ -110,7 +110,8 @@ final class SimulatedBroker {
         partitions.start();
         table = new ApiHandlers(
                 services.handlers(Uuid.ZERO_UUID, config.quotas(), new MetricsReporters(config)),
-                new FinalizedFeatures(metadata::image));
+                new FinalizedFeatures(metadata::image),
+                null);
         RecordedCallback<Boolean> ready = new RecordedCallback<>();
         metadataLoop.execute(() -> startMetadata(ready));
         stepUntilAnswered(ready);

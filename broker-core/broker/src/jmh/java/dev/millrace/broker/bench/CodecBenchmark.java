@@ -35,7 +35,8 @@ public class CodecBenchmark {
     @Param({"1", "100"})
     int partitions;
 
-    private final RequestCodec codec = new RequestCodec(new SupportedVersions(List.of(ApiKeys.PRODUCE, ApiKeys.FETCH)));
+    private final RequestCodec codec =
+            new RequestCodec(new SupportedVersions(List.of(ApiKeys.PRODUCE, ApiKeys.FETCH), key -> true));
     private final RequestHeader fetch = new RequestHeader(ApiKeys.FETCH, FETCH_VERSION, "bench", 1);
     private ByteBuffer produce;
     private FetchResponseData fetched;

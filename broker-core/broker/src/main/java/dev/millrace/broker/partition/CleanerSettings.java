@@ -12,12 +12,4 @@ import dev.millrace.broker.log.config.CleaningLimits;
  * @param limits limits of a single cleaning
  */
 public record CleanerSettings(
-        boolean enabled, int cleaningsMax, long backoffMs, double bytesPerSecond, CleaningLimits limits) {
-
-    private static final long MAP_BYTES = 128L << 20;
-    private static final int BUFFER_BYTES = 256 << 10;
-
-    /** Kafka's defaults. */
-    public static final CleanerSettings DEFAULT =
-            new CleanerSettings(true, 1, 15_000, Double.MAX_VALUE, new CleaningLimits(MAP_BYTES, 0.9, BUFFER_BYTES));
-}
+        boolean enabled, int cleaningsMax, long backoffMs, double bytesPerSecond, CleaningLimits limits) {}

@@ -24,26 +24,4 @@ public record PartitionSettings(
         CleanerSettings cleaner,
         int movesMax,
         Map<String, String> brokerConfigs,
-        CordonedLogDirs cordonedLogDirs) {
-
-    private static final long PRODUCER_CHECK_INTERVAL_MS = 600_000;
-
-    /** Uses Kafka's defaults for the log cleaner and for moves, and no cordoned log directories. */
-    public PartitionSettings(
-            int nodeId, long retentionCheckIntervalMs, long producerIdExpirationMs, Map<String, String> brokerConfigs) {
-        this(
-                nodeId,
-                retentionCheckIntervalMs,
-                producerIdExpirationMs,
-                PRODUCER_CHECK_INTERVAL_MS,
-                CleanerSettings.DEFAULT,
-                0,
-                brokerConfigs,
-                CordonedLogDirs.NONE);
-    }
-
-    /** Kafka's defaults. */
-    public static PartitionSettings defaults(int nodeId) {
-        return new PartitionSettings(nodeId, 300_000, 86_400_000, Map.of());
-    }
-}
+        CordonedLogDirs cordonedLogDirs) {}

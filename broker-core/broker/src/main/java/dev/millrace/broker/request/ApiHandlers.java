@@ -28,11 +28,6 @@ public final class ApiHandlers {
     private final SupportedVersions versions;
     private final @Nullable AccessPolicy policy;
 
-    /** Registers the handlers of a node without an authorizer. */
-    public ApiHandlers(Collection<ApiHandler<?, ?>> handlers, ApiVersionsHandler.Features features) {
-        this(handlers, features, null);
-    }
-
     /**
      * Registers the handlers and adds one for ApiVersions, which lists them all.
      *

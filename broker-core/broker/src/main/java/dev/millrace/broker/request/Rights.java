@@ -34,11 +34,6 @@ public final class Rights {
         return new Rights(new Sender(policy, request));
     }
 
-    /** Returns the rights of another request's sender under the same policy, such as the caller in an envelope. */
-    public Rights of(AuthorizableRequestContext other) {
-        return sender == null ? this : of(sender.policy, other);
-    }
-
     /** Returns whether an authorizer is configured. */
     public boolean areChecked() {
         return sender != null;

@@ -70,7 +70,7 @@ class ConnectionLoginTest {
                                 SecurityProtocol.SASL_PLAINTEXT,
                                 ApiRequest.Software.UNKNOWN),
                         new NetworkConfig(List.of(), 1, 1 << 20, 1 << 20, 1 << 20, -1, -1, -1, 50, limits, Map.of()),
-                        new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures()),
+                        new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures(), null),
                         quotas,
                         all,
                         new FrameReader(1 << 20, UnpooledByteBufAllocator.DEFAULT)));

@@ -117,7 +117,7 @@ class ConnectionTest {
                 .addLast(new Connection(
                         PEER,
                         config,
-                        new ApiHandlers(handlers, new NoFeatures()),
+                        new ApiHandlers(handlers, new NoFeatures(), null),
                         quotas,
                         connections,
                         new FrameReader(config.requestBytesMax(), frames)));

@@ -63,7 +63,7 @@ class PeerLoginTest {
     }
 
     private void serve() {
-        server.start(new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures()));
+        server.start(new ApiHandlers(SecurityApis.saslHandlers(), new NoFeatures(), null));
     }
 
     private void bind(ListenerSettings ofServer, ListenerSettings ofClient) {

@@ -143,7 +143,8 @@ class TlsConnectionTest {
                             onHeartbeat.run();
                             callback.answer(new HeartbeatResponseData());
                         })),
-                new NoFeatures()));
+                new NoFeatures(),
+                null));
     }
 
     private void onProduce(ApiRequest<AbstractRequest> request, ResponseCallback<ApiMessage> callback) {

@@ -57,7 +57,7 @@ class WaitingFetchTest {
     private final Socket onSameLoop;
 
     WaitingFetchTest() throws IOException {
-        server.start(new ApiHandlers(List.of(new Fetches(), new Heartbeats()), new NoFeatures()));
+        server.start(new ApiHandlers(List.of(new Fetches(), new Heartbeats()), new NoFeatures(), null));
         // The server assigns connections to its loops in turn.
         client = connect();
         onOtherLoop = connect();

@@ -66,7 +66,7 @@ abstract class PartitionsTestBase {
                         1000,
                         86_400_000,
                         600_000,
-                        CleanerSettings.DEFAULT,
+                        PartitionDefaults.CLEANER,
                         0,
                         Map.of(),
                         new CordonedLogDirs(Map.of("/first", "/first", "/second", "/second"), "")),

@@ -12,8 +12,8 @@ import dev.millrace.broker.metadata.controller.Controller;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
-import dev.millrace.broker.partition.CleanerSettings;
 import dev.millrace.broker.partition.Partition;
+import dev.millrace.broker.partition.PartitionDefaults;
 import dev.millrace.broker.partition.PartitionSettings;
 import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.quota.ClientQuotas;
@@ -104,7 +104,7 @@ public final class TestBroker {
                         Long.MAX_VALUE / 2,
                         86_400_000,
                         Long.MAX_VALUE / 2,
-                        CleanerSettings.DEFAULT,
+                        PartitionDefaults.CLEANER,
                         0,
                         brokerConfigs,
                         cordoned),

@@ -100,11 +100,6 @@ final class ActiveShard<C, E> implements ShardHandle<C> {
     }
 
     @Override
-    public int leaderEpoch() {
-        return partition.leaderEpoch();
-    }
-
-    @Override
     public void tell(C command) {
         partition.loop().execute(() -> {
             if (!stopped) {

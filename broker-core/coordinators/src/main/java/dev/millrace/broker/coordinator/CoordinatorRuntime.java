@@ -118,15 +118,7 @@ public final class CoordinatorRuntime<C, E> {
         }
     }
 
-    /** Sends a command without a callback. Ignored if the shard is not loaded here. */
-    public void tell(int partition, C command) {
-        ShardLifecycle<C, E> shard = shards.get(partition);
-        if (shard != null) {
-            shard.tell(command);
-        }
-    }
-
-    /** As {@link #tell}, for every shard of this broker. */
+    /** Sends a command without a callback to every shard that is loaded here. */
     public void tellAll(C command) {
         shards.values().forEach(shard -> shard.tell(command));
     }

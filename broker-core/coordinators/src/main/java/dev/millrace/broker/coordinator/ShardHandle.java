@@ -9,9 +9,6 @@ public interface ShardHandle<C> {
 
     int partition();
 
-    /** Returns the coordinator epoch. */
-    int leaderEpoch();
-
     /**
      * Sends a command to the shard. Ignored if the shard was stopped or loaded again: a loaded shard starts its
      * unfinished work by itself. Any thread.

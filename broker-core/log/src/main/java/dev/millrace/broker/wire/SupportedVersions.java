@@ -19,11 +19,6 @@ public final class SupportedVersions {
     private final Set<ApiKeys> keys;
     private final Predicate<ApiKeys> advertised;
 
-    /** Supports and advertises these keys. */
-    public SupportedVersions(Collection<ApiKeys> keys) {
-        this(keys, key -> true);
-    }
-
     /** @param advertised selects the keys to list in ApiVersions responses */
     public SupportedVersions(Collection<ApiKeys> keys, Predicate<ApiKeys> advertised) {
         this.advertised = advertised;

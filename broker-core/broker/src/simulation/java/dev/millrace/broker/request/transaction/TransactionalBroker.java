@@ -7,9 +7,9 @@ import dev.millrace.broker.coordination.transaction.LocalTransactionVerifier;
 import dev.millrace.broker.coordination.transaction.ProducerIdAllocator;
 import dev.millrace.broker.coordination.transaction.TransactionEffectHandler;
 import dev.millrace.broker.coordinator.CoordinatorRuntime;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.transaction.TransactionCodec;
 import dev.millrace.broker.coordinator.transaction.TransactionCommand;
-import dev.millrace.broker.coordinator.transaction.TransactionConfig;
 import dev.millrace.broker.coordinator.transaction.TransactionEvent;
 import dev.millrace.broker.coordinator.transaction.TransactionShard;
 import dev.millrace.broker.metadata.ClusterMetadata;
@@ -23,7 +23,7 @@ import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterFeatures;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.partition.Partition;
-import dev.millrace.broker.partition.PartitionSettings;
+import dev.millrace.broker.partition.PartitionDefaults;
 import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.quota.ClientQuotas;
 import dev.millrace.broker.request.ApiHandler;
@@ -76,8 +76,7 @@ final class TransactionalBroker {
                 log,
                 new Controller(
                         ClusterImage.empty("simulated"), ControllerSettings.DEFAULT, () -> new Uuid(seed, ++ids)));
-        partitions =
-                new Partitions(PartitionSettings.defaults(1), List.of(new SimulatedDisk(seed)), List.of(loop), loop);
+        partitions = new Partitions(PartitionDefaults.ofNode(1), List.of(new SimulatedDisk(seed)), List.of(loop), loop);
         CoordinatorTopics topics = new CoordinatorTopics(metadata, List.of(), (topic, partition) -> false);
         LocalTransactionMarkerWriter markerWriter = new LocalTransactionMarkerWriter(metadata::image, partitions);
         ProducerIdAllocator producerIds =
@@ -85,7 +84,7 @@ final class TransactionalBroker {
         CoordinatorRuntime<TransactionCommand, TransactionEvent> host = new CoordinatorRuntime<>(
                 STATE,
                 () -> 2,
-                (partition, epoch) -> new TransactionShard(epoch, TransactionConfig.DEFAULT, this::level),
+                (partition, epoch) -> new TransactionShard(epoch, KafkaDefaults.TRANSACTIONS, this::level),
                 new TransactionCodec(this::level),
                 new TransactionEffectHandler(markerWriter, producerIds),
                 loop);

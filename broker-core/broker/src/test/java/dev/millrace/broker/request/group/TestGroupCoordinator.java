@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.broker.coordination.TopicChangeListener;
 import dev.millrace.broker.coordinator.CoordinatorRuntime;
 import dev.millrace.broker.coordinator.EffectHandler;
-import dev.millrace.broker.coordinator.group.ClusterTopics;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.GroupCommand;
-import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.coordinator.group.shard.GroupEventCodec;
 import dev.millrace.broker.coordinator.group.shard.GroupShard;
+import dev.millrace.broker.coordinator.group.shard.TestTopics;
 import dev.millrace.broker.metadata.controller.Controller;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.image.ClusterImage;
@@ -50,7 +50,7 @@ final class TestGroupCoordinator {
     final CoordinatorRuntime<GroupCommand, GroupEvent> host = new CoordinatorRuntime<>(
             "__consumer_offsets",
             () -> SHARDS,
-            (partition, epoch) -> new GroupShard(GroupConfig.DEFAULT, ClusterTopics.NONE),
+            (partition, epoch) -> new GroupShard(KafkaDefaults.GROUPS, new TestTopics()),
             new GroupEventCodec(),
             EffectHandler.none(),
             diskTasks::add);

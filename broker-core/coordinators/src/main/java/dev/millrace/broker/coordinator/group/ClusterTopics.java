@@ -1,7 +1,6 @@
 package dev.millrace.broker.coordinator.group;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -13,34 +12,6 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterTopics {
 
     record Topic(String name, Uuid id, int partitions) {}
-
-    /** A cluster without topics. */
-    ClusterTopics NONE = new ClusterTopics() {
-        @Override
-        public @Nullable Topic named(String name) {
-            return null;
-        }
-
-        @Override
-        public @Nullable Topic withId(Uuid id) {
-            return null;
-        }
-
-        @Override
-        public Collection<Topic> all() {
-            return List.of();
-        }
-
-        @Override
-        public long version() {
-            return 0;
-        }
-
-        @Override
-        public Map<String, String> groupConfigs(String groupId) {
-            return Map.of();
-        }
-    };
 
     @Nullable
     Topic named(String name);

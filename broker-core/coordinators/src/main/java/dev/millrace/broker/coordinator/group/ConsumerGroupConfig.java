@@ -33,17 +33,6 @@ public record ConsumerGroupConfig(
         List<Assignor> assignors,
         Migration migration) {
 
-    /** Kafka's defaults. */
-    public static final ConsumerGroupConfig DEFAULT = new ConsumerGroupConfig(
-            true,
-            new Bounded(45_000, 45_000, 60_000),
-            new Bounded(5_000, 5_000, 15_000),
-            new Bounded(1_000, 0, 15_000),
-            600_000,
-            Integer.MAX_VALUE,
-            List.of(new UniformAssignor(), new RangeAssignor()),
-            Migration.BIDIRECTIONAL);
-
     private static final Map<String, Assignor> BUILT_IN =
             Map.of(UniformAssignor.NAME, new UniformAssignor(), RangeAssignor.NAME, new RangeAssignor());
 

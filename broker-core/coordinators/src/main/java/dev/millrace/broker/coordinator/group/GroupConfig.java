@@ -25,30 +25,6 @@ public record GroupConfig(
         long offsetsRetentionCheckIntervalMs,
         ConsumerGroupConfig consumer) {
 
-    /** Uses Kafka's defaults for groups of the consumer protocol. */
-    public GroupConfig(
-            int minSessionTimeoutMs,
-            int maxSessionTimeoutMs,
-            int initialRebalanceDelayMs,
-            int maxSize,
-            int offsetMetadataMaxChars,
-            long offsetsRetentionMs,
-            long offsetsRetentionCheckIntervalMs) {
-        this(
-                minSessionTimeoutMs,
-                maxSessionTimeoutMs,
-                initialRebalanceDelayMs,
-                maxSize,
-                offsetMetadataMaxChars,
-                offsetsRetentionMs,
-                offsetsRetentionCheckIntervalMs,
-                ConsumerGroupConfig.DEFAULT);
-    }
-
-    /** Kafka's defaults. */
-    public static final GroupConfig DEFAULT =
-            new GroupConfig(6_000, 1_800_000, 3_000, Integer.MAX_VALUE, 4096, 7 * 24 * 60 * 60_000L, 600_000);
-
     /** Returns whether the metadata of an offset is within the limit. */
     public boolean hasRoomFor(@Nullable String offsetMetadata) {
         return offsetMetadata == null || offsetMetadata.length() <= offsetMetadataMaxChars;

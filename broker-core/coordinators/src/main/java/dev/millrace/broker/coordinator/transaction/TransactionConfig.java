@@ -5,7 +5,4 @@ package dev.millrace.broker.coordinator.transaction;
  * @param idExpirationMs {@code transactional.id.expiration.ms}: after this time an unused id is deleted
  * @param expirationIntervalMs {@code transaction.remove.expired.transaction.cleanup.interval.ms}
  */
-public record TransactionConfig(int timeoutMsMax, long idExpirationMs, long expirationIntervalMs) {
-
-    public static final TransactionConfig DEFAULT = new TransactionConfig(900_000, 604_800_000L, 3_600_000L);
-}
+public record TransactionConfig(int timeoutMsMax, long idExpirationMs, long expirationIntervalMs) {}

@@ -46,10 +46,6 @@ record TransactionalProducer(
         return isExhausted(epoch);
     }
 
-    boolean is(long producerId, short producerEpoch) {
-        return id == producerId && epoch == producerEpoch;
-    }
-
     ProducerIdAndEpoch idAndEpoch() {
         return new ProducerIdAndEpoch(id, epoch);
     }

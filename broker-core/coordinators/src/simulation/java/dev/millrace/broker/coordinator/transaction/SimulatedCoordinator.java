@@ -1,6 +1,7 @@
 package dev.millrace.broker.coordinator.transaction;
 
 import dev.millrace.broker.coordinator.CoordinatorRuntime;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.ShardHandle;
 import dev.millrace.broker.simulation.ManualLoop;
 import dev.millrace.broker.simulation.RecordedCallback;
@@ -65,7 +66,7 @@ final class SimulatedCoordinator {
     private Consumer<MarkerDelivery> onDelivery = delivery -> {};
 
     SimulatedCoordinator() {
-        this(TransactionConfig.DEFAULT);
+        this(KafkaDefaults.TRANSACTIONS);
     }
 
     SimulatedCoordinator(TransactionConfig config) {

@@ -2,6 +2,7 @@ package dev.millrace.broker.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.simulation.RecordedCallback;
 import java.util.List;
 import java.util.Map;
@@ -865,6 +866,6 @@ class TransactionShardTest {
 
     @Test
     void has_the_defaults_of_Kafka() {
-        assertThat(TransactionConfig.DEFAULT).isEqualTo(new TransactionConfig(900_000, 604_800_000L, 3_600_000L));
+        assertThat(KafkaDefaults.TRANSACTIONS).isEqualTo(new TransactionConfig(900_000, 604_800_000L, 3_600_000L));
     }
 }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * damage must be found before. One thread only.
  */
 public final class BatchReader {
+    private final DiskFile file;
+    private final int end;
     private ByteBuffer buffer;
-    private DiskFile file;
     private int position;
-    private int end;
     private long bufferAt;
 
     public BatchReader(int bufferBytes, DiskFile file, int from, int end) {
@@ -23,15 +23,6 @@ public final class BatchReader {
         this.file = file;
         this.position = from;
         this.end = end;
-    }
-
-    /** Continues in another file with the same buffer. */
-    void continueIn(DiskFile nextFile, int from, int nextEnd) {
-        file = nextFile;
-        position = from;
-        end = nextEnd;
-        buffer.limit(0);
-        bufferAt = 0;
     }
 
     /** Returns the position of the next batch. */

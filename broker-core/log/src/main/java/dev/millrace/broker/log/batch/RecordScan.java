@@ -115,11 +115,6 @@ final class RecordScan {
         }
     }
 
-    /** Returns the index of the current record, starting at 0. */
-    int index() {
-        return index;
-    }
-
     boolean hasKey() {
         return keyPresent;
     }

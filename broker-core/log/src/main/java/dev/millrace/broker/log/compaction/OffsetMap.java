@@ -47,10 +47,6 @@ public final class OffsetMap {
         }
     }
 
-    int size() {
-        return entries;
-    }
-
     /** Stores the offset of a key. Returns false, without any change, if the key is new and the map is full. */
     boolean put(ByteBuffer key, long offset) {
         hash(key);

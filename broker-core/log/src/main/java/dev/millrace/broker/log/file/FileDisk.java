@@ -35,10 +35,6 @@ public final class FileDisk implements Disk {
         this.files = new FileTable(this.root, descriptors);
     }
 
-    public Path root() {
-        return root;
-    }
-
     @Override
     public DiskFile open(String path, boolean create) throws IOException {
         try {

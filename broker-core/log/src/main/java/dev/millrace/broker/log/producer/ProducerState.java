@@ -140,10 +140,6 @@ public final class ProducerState {
         return transactionStart != NOT_IN_TRANSACTION;
     }
 
-    boolean hasBatches() {
-        return batches > 0;
-    }
-
     int lastSequence() {
         return batches == 0 ? NO_SEQUENCE : lastSequences[newest];
     }

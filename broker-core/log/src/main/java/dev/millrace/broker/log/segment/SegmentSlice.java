@@ -1,6 +1,5 @@
 package dev.millrace.broker.log.segment;
 
-import dev.millrace.broker.log.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -44,16 +43,6 @@ public final class SegmentSlice implements LogSlice {
     @Override
     public long nextOffset() {
         return nextOffset;
-    }
-
-    /** Returns the file, or null if the slice is empty. */
-    public @Nullable DiskFile file() {
-        return files == null ? null : files.log();
-    }
-
-    /** Returns the position of the slice in its file. */
-    public long filePosition() {
-        return position;
     }
 
     @Override

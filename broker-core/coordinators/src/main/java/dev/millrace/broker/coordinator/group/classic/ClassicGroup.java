@@ -198,11 +198,6 @@ public final class ClassicGroup implements Group {
         return currentState instanceof ClassicGroupState.Stable;
     }
 
-    /** Milliseconds since the epoch; -1 if unknown. */
-    long stateSinceMs() {
-        return stateSinceMs;
-    }
-
     public int generation() {
         return generation;
     }

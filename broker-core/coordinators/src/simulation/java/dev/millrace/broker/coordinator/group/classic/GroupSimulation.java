@@ -2,7 +2,7 @@ package dev.millrace.broker.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.coordinator.group.ClusterTopics;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.Group;
 import dev.millrace.broker.coordinator.group.GroupCommand;
 import dev.millrace.broker.coordinator.group.GroupConfig;
@@ -14,6 +14,7 @@ import dev.millrace.broker.coordinator.group.offset.RemoveDeletedTopics;
 import dev.millrace.broker.coordinator.group.shard.DeleteGroups;
 import dev.millrace.broker.coordinator.group.shard.OffsetRequests;
 import dev.millrace.broker.coordinator.group.shard.SimulatedShard;
+import dev.millrace.broker.coordinator.group.shard.TestTopics;
 import dev.millrace.broker.simulation.RecordedCallback;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
@@ -57,11 +58,12 @@ final class GroupSimulation {
     private static final int MAX_MEMBERS = 7;
     private static final int BUSY_MS_MAX = 60_000;
     private static final int SETTLE_MS_MAX = 3 * SimulatedMember.SESSION_MS;
-    private static final GroupConfig CONFIG = new GroupConfig(6_000, 1_800_000, 3_000, 5, 4096, 600_000, 60_000);
+    private static final GroupConfig CONFIG =
+            new GroupConfig(6_000, 1_800_000, 3_000, 5, 4096, 600_000, 60_000, KafkaDefaults.CONSUMER_GROUPS);
 
     private final Random random;
     private final int rebalanceTimeoutMs;
-    private final SimulatedShard shard = new SimulatedShard(CONFIG, ClusterTopics.NONE);
+    private final SimulatedShard shard = new SimulatedShard(CONFIG, new TestTopics());
     private final List<SimulatedMember> members = new ArrayList<>();
     private final Map<String, String> ownersByAssignment = new HashMap<>();
     private final Set<Long> openTransactions = new HashSet<>();

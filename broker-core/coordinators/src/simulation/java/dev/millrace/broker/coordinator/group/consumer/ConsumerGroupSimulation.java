@@ -2,9 +2,9 @@ package dev.millrace.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.ClusterTopics;
 import dev.millrace.broker.coordinator.group.Group;
-import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.Groups;
 import dev.millrace.broker.coordinator.group.classic.ClassicGroup;
 import dev.millrace.broker.coordinator.group.offset.CommitOffsets;
@@ -59,7 +59,7 @@ final class ConsumerGroupSimulation {
     private final Random random;
     private final boolean mixed;
     private final TestTopics topics = new TestTopics().with("t", 4).with("u", 3);
-    private final SimulatedShard shard = new SimulatedShard(GroupConfig.DEFAULT, topics);
+    private final SimulatedShard shard = new SimulatedShard(KafkaDefaults.GROUPS, topics);
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     /** The last seen epochs of the group, its target and, by id, its members. */

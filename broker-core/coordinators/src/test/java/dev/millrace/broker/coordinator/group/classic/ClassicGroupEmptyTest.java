@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.classic;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.shard.GroupShardHarness;
 import dev.millrace.broker.simulation.RecordedCallback;
@@ -54,7 +55,8 @@ final class ClassicGroupEmptyTest {
 
     @Test
     void starts_a_generation_without_delay_if_so_configured() {
-        GroupShardHarness eager = new GroupShardHarness(new GroupConfig(6_000, 1_800_000, 0, 100, 4096, 1, 1));
+        GroupShardHarness eager = new GroupShardHarness(
+                new GroupConfig(6_000, 1_800_000, 0, 100, 4096, 1, 1, KafkaDefaults.CONSUMER_GROUPS));
         RecordedCallback<JoinGroupResponseData> first = eager.join(client("a").version(3));
 
         eager.advance(0);

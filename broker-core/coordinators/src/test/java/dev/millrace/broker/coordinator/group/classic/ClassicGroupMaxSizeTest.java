@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.classic;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.shard.GroupShardHarness;
 import dev.millrace.broker.simulation.RecordedCallback;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class ClassicGroupMaxSizeTest {
 
     private static GroupConfig atMost(int members) {
-        return new GroupConfig(6_000, 1_800_000, 3_000, members, 4096, 604_800_000, 600_000);
+        return new GroupConfig(
+                6_000, 1_800_000, 3_000, members, 4096, 604_800_000, 600_000, KafkaDefaults.CONSUMER_GROUPS);
     }
 
     private static Errors error(RecordedCallback<JoinGroupResponseData> callback) {

@@ -3,11 +3,11 @@ package dev.millrace.broker.coordinator.group.classic;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.coordinator.group.ClusterTopics;
-import dev.millrace.broker.coordinator.group.GroupConfig;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.offset.ExpireOffsets;
 import dev.millrace.broker.coordinator.group.shard.GroupShard;
 import dev.millrace.broker.coordinator.group.shard.GroupShardHarness;
+import dev.millrace.broker.coordinator.group.shard.TestTopics;
 import dev.millrace.broker.simulation.RecordedCallback;
 import dev.millrace.broker.statemachine.TimerChange;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -37,7 +37,7 @@ final class ClassicGroupReloadTest {
 
     @Test
     void starts_the_timer_for_expired_offsets() {
-        assertThat(new GroupShard(GroupConfig.DEFAULT, ClusterTopics.NONE).onLoaded(1_000))
+        assertThat(new GroupShard(KafkaDefaults.GROUPS, new TestTopics()).onLoaded(1_000))
                 .containsExactly(new TimerChange.Schedule(new ExpireOffsets(), 601_000));
     }
 

@@ -3,7 +3,7 @@ package dev.millrace.broker.coordinator.group.classic;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.broker.coordinator.group.GroupConfig;
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.shard.GroupShardHarness;
 import dev.millrace.broker.simulation.RecordedCallback;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class JoinGroupTest {
 
-    private static final int DELAY_MS = GroupConfig.DEFAULT.initialRebalanceDelayMs();
+    private static final int DELAY_MS = KafkaDefaults.GROUPS.initialRebalanceDelayMs();
 
     private final GroupShardHarness host = new GroupShardHarness();
 

@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.ConsumerGroupConfig;
 import dev.millrace.broker.coordinator.group.Group;
 import dev.millrace.broker.coordinator.group.GroupConfig;
@@ -33,7 +34,7 @@ final class ConsumerGroupMigrationTest {
     private static final int REBALANCE_MS = 300_000;
 
     private final TestTopics topics = new TestTopics().with("t", 4);
-    private GroupShardHarness host = new GroupShardHarness(GroupConfig.DEFAULT, topics);
+    private GroupShardHarness host = new GroupShardHarness(KafkaDefaults.GROUPS, topics);
     private final TestConsumer consumer = new TestConsumer(host, topics, "consumer");
 
     private Group group() {
@@ -389,7 +390,7 @@ final class ConsumerGroupMigrationTest {
     }
 
     private static GroupConfig policy(ConsumerGroupConfig.Migration policy) {
-        ConsumerGroupConfig base = ConsumerGroupConfig.DEFAULT;
+        ConsumerGroupConfig base = KafkaDefaults.CONSUMER_GROUPS;
         ConsumerGroupConfig consumer = new ConsumerGroupConfig(
                 true,
                 base.sessionTimeoutMs(),

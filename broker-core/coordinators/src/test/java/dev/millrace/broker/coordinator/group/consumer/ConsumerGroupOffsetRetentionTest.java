@@ -2,6 +2,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.offset.ExpireOffsets;
 import dev.millrace.broker.coordinator.group.shard.GroupEventCodec;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class ConsumerGroupOffsetRetentionTest {
 
     private static final long RETENTION_MS = 30_000;
-    private static final GroupConfig CONFIG = new GroupConfig(6_000, 1_800_000, 3_000, 100, 4096, RETENTION_MS, 10_000);
+    private static final GroupConfig CONFIG =
+            new GroupConfig(6_000, 1_800_000, 3_000, 100, 4096, RETENTION_MS, 10_000, KafkaDefaults.CONSUMER_GROUPS);
 
     private final TestTopics topics = new TestTopics().with("t", 1).with("u", 1);
     private final GroupShardHarness host = new GroupShardHarness(CONFIG, topics);

@@ -2,6 +2,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.ConsumerGroupConfig;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.offset.CommitOffsets;
@@ -34,7 +35,7 @@ final class ConsumerGroupTest {
     private static final int REBALANCE_MS = 60_000;
 
     private final TestTopics topics = new TestTopics().with("t", 4).with("u", 2);
-    private GroupShardHarness host = new GroupShardHarness(GroupConfig.DEFAULT, topics);
+    private GroupShardHarness host = new GroupShardHarness(KafkaDefaults.GROUPS, topics);
     private final TestConsumer a = consumer("a");
     private final TestConsumer b = consumer("b");
 
@@ -287,7 +288,7 @@ final class ConsumerGroupTest {
             assertThat(a.owned()).isEqualTo("u-0 u-1");
 
             int stepMs = 30_000;
-            for (int ms = 0; ms < ConsumerGroupConfig.DEFAULT.regexRefreshIntervalMs(); ms += stepMs) {
+            for (int ms = 0; ms < KafkaDefaults.CONSUMER_GROUPS.regexRefreshIntervalMs(); ms += stepMs) {
                 host.advance(stepMs);
                 a.heartbeat();
             }
@@ -437,7 +438,7 @@ final class ConsumerGroupTest {
                     new ConsumerGroupConfig.Bounded(1, 1, 1),
                     new ConsumerGroupConfig.Bounded(1, 1, 1),
                     new ConsumerGroupConfig.Bounded(0, 0, 0),
-                    ConsumerGroupConfig.DEFAULT.regexRefreshIntervalMs(),
+                    KafkaDefaults.CONSUMER_GROUPS.regexRefreshIntervalMs(),
                     1,
                     ConsumerGroupConfig.assignors(List.of("range")),
                     ConsumerGroupConfig.Migration.BIDIRECTIONAL);

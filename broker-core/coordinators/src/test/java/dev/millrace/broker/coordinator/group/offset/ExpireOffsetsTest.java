@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.offset;
 import static dev.millrace.broker.coordinator.group.shard.JoinRequestBuilder.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.shard.GroupShardHarness;
 import dev.millrace.broker.coordinator.group.shard.OffsetRequests;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 final class ExpireOffsetsTest {
 
     private static final long RETENTION_MS = 100_000;
-    private static final GroupConfig CONFIG = new GroupConfig(6_000, 1_800_000, 3_000, 100, 4096, RETENTION_MS, 10_000);
+    private static final GroupConfig CONFIG =
+            new GroupConfig(6_000, 1_800_000, 3_000, 100, 4096, RETENTION_MS, 10_000, KafkaDefaults.CONSUMER_GROUPS);
 
     private static void expire(GroupShardHarness host) {
         host.submit(new ExpireOffsets());

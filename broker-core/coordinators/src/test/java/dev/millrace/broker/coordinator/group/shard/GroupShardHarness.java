@@ -1,5 +1,6 @@
 package dev.millrace.broker.coordinator.group.shard;
 
+import dev.millrace.broker.coordinator.KafkaDefaults;
 import dev.millrace.broker.coordinator.group.ClusterTopics;
 import dev.millrace.broker.coordinator.group.GroupCommand;
 import dev.millrace.broker.coordinator.group.GroupConfig;
@@ -61,11 +62,11 @@ public final class GroupShardHarness {
     private int ids;
 
     public GroupShardHarness() {
-        this(GroupConfig.DEFAULT);
+        this(KafkaDefaults.GROUPS);
     }
 
     public GroupShardHarness(GroupConfig config) {
-        this(config, ClusterTopics.NONE);
+        this(config, new TestTopics());
     }
 
     public GroupShardHarness(GroupConfig config, ClusterTopics topics) {
@@ -251,7 +252,7 @@ public final class GroupShardHarness {
     }
 
     public static GroupShardHarness stable(JoinRequestBuilder... joinings) {
-        return stable(GroupConfig.DEFAULT, joinings);
+        return stable(KafkaDefaults.GROUPS, joinings);
     }
 
     /** Returns the id of the nth member, from 0, of a group created by {@link #stable}. */
