@@ -70,21 +70,17 @@ public final class CoordinatorTopics implements InternalTopics {
     public void create(String topic, ResponseCallback<Boolean> callback) {
         CreateTopics.NewTopic specification =
                 Objects.requireNonNull(specifications.get(topic), "no specification for topic " + topic);
-        metadata.submit(new CreateTopics(List.of(specification), false, new ResponseCallback<>() {
-            @Override
-            public void answer(List<CreateTopics.Outcome> outcomes) {
-                ApiException error = outcomes.get(0).error();
-                if (error == null || error instanceof TopicExistsException) {
-                    callback.answer(true);
-                } else {
-                    callback.fail(error);
-                }
-            }
+        metadata.submit(new CreateTopics(
+                List.of(specification),
+                false,
+                ResponseCallback.of(outcomes -> report(outcomes.get(0).error(), callback), callback::fail)));
+    }
 
-            @Override
-            public void fail(ApiException error) {
-                callback.fail(error);
-            }
-        }));
+    private static void report(@Nullable ApiException error, ResponseCallback<Boolean> callback) {
+        if (error == null || error instanceof TopicExistsException) {
+            callback.answer(true);
+        } else {
+            callback.fail(error);
+        }
     }
 }

@@ -35,17 +35,7 @@ public final class ResponseCollector<P> {
      * @param failed converts an error of the shard into its part
      */
     public ResponseCallback<P> part(int number, Function<ApiException, P> failed) {
-        return new ResponseCallback<>() {
-            @Override
-            public void answer(P value) {
-                complete(number, value);
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                complete(number, failed.apply(error));
-            }
-        };
+        return ResponseCallback.of(value -> complete(number, value), error -> complete(number, failed.apply(error)));
     }
 
     public void complete(int number, P value) {

@@ -11,7 +11,6 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Writes transaction markers to partitions that this broker leads. Any thread. */
@@ -53,16 +52,7 @@ public final class LocalTransactionMarkerWriter implements TransactionMarkerWrit
     }
 
     private static ResponseCallback<AppendResult> reporting(Consumer<Errors> outcome) {
-        return new ResponseCallback<>() {
-            @Override
-            public void answer(AppendResult result) {
-                outcome.accept(Errors.NONE);
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                outcome.accept(Errors.forException(error));
-            }
-        };
+        return ResponseCallback.of(
+                result -> outcome.accept(Errors.NONE), error -> outcome.accept(Errors.forException(error)));
     }
 }

@@ -11,8 +11,8 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Verifies transactions with the coordinator on this broker. Any thread. */
@@ -47,18 +47,11 @@ public final class LocalTransactionVerifier implements TransactionVerifier {
     /** Spreads one result over all partitions: they are added together or not at all. */
     private static ResponseCallback<Errors> ofAll(
             Set<TopicPartition> partitions, ResponseCallback<Map<TopicPartition, Errors>> callback) {
-        return new ResponseCallback<>() {
-            @Override
-            public void answer(Errors outcome) {
-                Map<TopicPartition, Errors> outcomes = new HashMap<>();
-                partitions.forEach(partition -> outcomes.put(partition, outcome));
-                callback.answer(outcomes);
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                callback.fail(error);
-            }
+        Consumer<Errors> spread = outcome -> {
+            Map<TopicPartition, Errors> outcomes = new HashMap<>();
+            partitions.forEach(partition -> outcomes.put(partition, outcome));
+            callback.answer(outcomes);
         };
+        return ResponseCallback.of(spread, callback::fail);
     }
 }

@@ -52,17 +52,7 @@ public final class ProducerIdAllocator {
         }
         if (!waiting.isEmpty() && !fetching) {
             fetching = true;
-            blocks.allocate(new ResponseCallback<>() {
-                @Override
-                public void answer(ProducerIdBlock block) {
-                    loop.execute(() -> onBlock(block));
-                }
-
-                @Override
-                public void fail(ApiException error) {
-                    loop.execute(() -> onRefused(error));
-                }
-            });
+            blocks.allocate(ResponseCallback.on(loop, this::onBlock, this::onRefused));
         }
     }
 

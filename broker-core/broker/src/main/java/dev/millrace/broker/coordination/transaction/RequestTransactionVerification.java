@@ -89,25 +89,13 @@ public final class RequestTransactionVerification {
             write.refuse(notLeading);
             return;
         }
+        ResponseCallback<TransactionVerification> continuing =
+                ResponseCallback.of(verified -> write.proceed(), write::refuse);
         TransactionVerification verification =
-                write.partition().writes().awaitVerification(batch, raisesEpoch, continuing(write));
+                write.partition().writes().awaitVerification(batch, raisesEpoch, continuing);
         if (verification != null) {
             pending.add(new PendingVerification(write.partition(), verification));
         }
-    }
-
-    private static ResponseCallback<TransactionVerification> continuing(TransactionalWrite write) {
-        return new ResponseCallback<>() {
-            @Override
-            public void answer(TransactionVerification verified) {
-                write.proceed();
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                write.refuse(error);
-            }
-        };
     }
 
     private void verifyPending() {
@@ -121,21 +109,19 @@ public final class RequestTransactionVerification {
                 new ProducerIdAndEpoch(sample.producerId(), sample.producerEpoch()),
                 partitions,
                 clientVersion,
-                new ResponseCallback<>() {
-                    @Override
-                    public void answer(Map<TopicPartition, Errors> outcomes) {
-                        for (PendingVerification each : pending) {
-                            Errors outcome = outcomes.get(each.partition().id().topicPartition());
-                            each.settle(refusal(outcome == null ? Errors.UNKNOWN_SERVER_ERROR : outcome));
-                        }
-                    }
+                ResponseCallback.of(this::settle, this::refuse));
+    }
 
-                    @Override
-                    public void fail(ApiException error) {
-                        ApiException refusal = refusals.apply(Errors.forException(error));
-                        pending.forEach(each -> each.settle(refusal));
-                    }
-                });
+    private void settle(Map<TopicPartition, Errors> outcomes) {
+        for (PendingVerification each : pending) {
+            Errors outcome = outcomes.get(each.partition().id().topicPartition());
+            each.settle(refusal(outcome == null ? Errors.UNKNOWN_SERVER_ERROR : outcome));
+        }
+    }
+
+    private void refuse(ApiException error) {
+        ApiException refusal = refusals.apply(Errors.forException(error));
+        pending.forEach(each -> each.settle(refusal));
     }
 
     private @Nullable ApiException refusal(Errors outcome) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Performs the effects of transaction shards: writes markers and allocates producer ids. */
@@ -60,16 +59,8 @@ public final class TransactionEffectHandler implements EffectHandler<Transaction
     }
 
     private void allocate(NeedsProducerId command, ShardHandle<TransactionCommand> term) {
-        producerIds.next(new ResponseCallback<>() {
-            @Override
-            public void answer(Long id) {
-                term.tell(command.withNewId(id));
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                term.tell(new ProducerIdUnavailable(command, Errors.forException(error)));
-            }
-        });
+        producerIds.next(ResponseCallback.of(
+                id -> term.tell(command.withNewId(id)),
+                error -> term.tell(new ProducerIdUnavailable(command, Errors.forException(error)))));
     }
 }

@@ -11,7 +11,6 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -64,17 +63,11 @@ final class FindCoordinatorHandler implements CheckingHandler<FindCoordinatorReq
             callback.answer(answer(request, finder));
             return;
         }
-        topics.create(topic, new ResponseCallback<>() {
-            @Override
-            public void answer(Boolean created) {
-                callback.answer(FindCoordinatorHandler.this.answer(request, finder));
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception(error.getMessage()));
-            }
-        });
+        topics.create(
+                topic,
+                ResponseCallback.of(
+                        created -> callback.answer(answer(request, finder)),
+                        error -> callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception(error.getMessage()))));
     }
 
     private static String topicOf(byte keyType) {

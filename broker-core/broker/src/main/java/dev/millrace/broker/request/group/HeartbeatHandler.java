@@ -8,6 +8,7 @@ import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
+import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.HeartbeatRequest;
@@ -33,32 +34,21 @@ final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatRe
 
     @Override
     public void handle(ApiRequest<HeartbeatRequest> request, ResponseCallback<HeartbeatResponseData> callback) {
-        groups.host()
-                .submit(
-                        request.body().data().groupId(),
-                        new HeartbeatCallback(callback),
-                        open -> new Heartbeat(request.body().data(), open));
+        HeartbeatRequestData data = request.body().data();
+        ResponseCallback<HeartbeatResponseData> lenient =
+                ResponseCallback.of(callback::answer, error -> fail(callback, error));
+        groups.host().submit(data.groupId(), lenient, open -> new Heartbeat(data, open));
     }
 
     /**
      * Answers with success while the coordinator is loading: every member then gets a new session, so the client need
      * not do anything.
      */
-    private record HeartbeatCallback(ResponseCallback<HeartbeatResponseData> callback)
-            implements ResponseCallback<HeartbeatResponseData> {
-
-        @Override
-        public void answer(HeartbeatResponseData value) {
-            callback.answer(value);
-        }
-
-        @Override
-        public void fail(ApiException error) {
-            if (error instanceof CoordinatorLoadInProgressException) {
-                callback.answer(new HeartbeatResponseData());
-            } else {
-                callback.fail(error);
-            }
+    private static void fail(ResponseCallback<HeartbeatResponseData> callback, ApiException error) {
+        if (error instanceof CoordinatorLoadInProgressException) {
+            callback.answer(new HeartbeatResponseData());
+        } else {
+            callback.fail(error);
         }
     }
 }

@@ -63,8 +63,9 @@ final class TxnOffsetCommitHandler implements CheckingHandler<TxnOffsetCommitReq
             callback.answer(response.build().data());
             return;
         }
-        ResponseCallback<TxnOffsetCommitResponseData> merged =
-                new MergingCallback(request.version(), response, callback);
+        ResponseCallback<TxnOffsetCommitResponseData> merged = ResponseCallback.of(
+                answer -> callback.answer(response.merge(answer).build().data()),
+                error -> callback.fail(knownTo(request.version(), error)));
         if (known.groupId().isEmpty()) {
             merged.answer(TxnOffsetCommitRequest.getErrorResponse(known, Errors.INVALID_GROUP_ID));
             return;
@@ -109,25 +110,9 @@ final class TxnOffsetCommitHandler implements CheckingHandler<TxnOffsetCommitReq
         return known;
     }
 
-    /** Merges the coordinator's response with the errors of unknown partitions. */
-    private record MergingCallback(
-            short version,
-            TxnOffsetCommitResponse.Builder response,
-            ResponseCallback<TxnOffsetCommitResponseData> callback)
-            implements ResponseCallback<TxnOffsetCommitResponseData> {
-
-        @Override
-        public void answer(TxnOffsetCommitResponseData answer) {
-            callback.answer(response.merge(answer).build().data());
-        }
-
-        @Override
-        public void fail(ApiException error) {
-            boolean loading = error instanceof CoordinatorLoadInProgressException;
-            callback.fail(
-                    loading && version < KNOWS_LOADING
-                            ? new CoordinatorNotAvailableException(error.getMessage())
-                            : error);
-        }
+    private static ApiException knownTo(short version, ApiException error) {
+        return error instanceof CoordinatorLoadInProgressException && version < KNOWS_LOADING
+                ? new CoordinatorNotAvailableException(error.getMessage())
+                : error;
     }
 }

@@ -75,7 +75,7 @@ final class AlterReplicaLogDirsHandler
                     })
                     .partitions()
                     .add(result);
-            moves.add(() -> move(partition, dir, new PartitionCallback(result, () -> {
+            moves.add(() -> move(partition, dir, filling(result, () -> {
                 if (outstanding.decrementAndGet() == 0) {
                     callback.answer(response);
                 }
@@ -87,19 +87,12 @@ final class AlterReplicaLogDirsHandler
         moves.forEach(Runnable::run);
     }
 
-    /** Records the result of one partition. Called on that partition's loop. */
-    private record PartitionCallback(AlterReplicaLogDirPartitionResult result, Runnable done)
-            implements ResponseCallback<Boolean> {
-        @Override
-        public void answer(Boolean moved) {
-            done.run();
-        }
-
-        @Override
-        public void fail(ApiException error) {
+    /** Returns the callback that records the result of one partition, on that partition's loop. */
+    private static ResponseCallback<Boolean> filling(AlterReplicaLogDirPartitionResult result, Runnable done) {
+        return ResponseCallback.of(moved -> done.run(), error -> {
             result.setErrorCode(Errors.forException(error).code());
             done.run();
-        }
+        });
     }
 
     private void move(TopicPartition wanted, String dir, ResponseCallback<Boolean> callback) {

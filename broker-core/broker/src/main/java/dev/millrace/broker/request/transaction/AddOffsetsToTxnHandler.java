@@ -13,7 +13,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
@@ -58,22 +57,15 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest,
             return;
         }
         // Before the first group exists, the offsets topic does not, and its partition count is unknown.
-        transactions.topics().create(OFFSETS_TOPIC, new ResponseCallback<>() {
-            @Override
-            public void answer(Boolean created) {
-                transactions
+        ResponseCallback<Boolean> creation = ResponseCallback.of(
+                created -> transactions
                         .topics()
                         .partitionCount(OFFSETS_TOPIC)
                         .ifPresentOrElse(
                                 count -> add(request, count, callback),
-                                () -> callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
-            }
-
-            @Override
-            public void fail(ApiException error) {
-                callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception(error.getMessage()));
-            }
-        });
+                                () -> callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception())),
+                error -> callback.fail(Errors.COORDINATOR_NOT_AVAILABLE.exception(error.getMessage())));
+        transactions.topics().create(OFFSETS_TOPIC, creation);
     }
 
     private void add(
