@@ -6,7 +6,6 @@ import dev.millrace.broker.log.config.TargetCompression;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.metadata.config.TopicConfigs;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 
@@ -89,11 +88,7 @@ record PartitionConfig(
     }
 
     private static Optional<String> ofBroker(String name, BrokerConfigLayers brokers) {
-        return brokers.inOrder().stream()
-                .map(layer -> layer.configs().get(name))
-                .filter(Objects::nonNull)
-                .map(String::strip)
-                .findFirst();
+        return Optional.ofNullable(brokers.value(name)).map(String::strip);
     }
 
     private record Values(Map<String, String> overrides, BrokerConfigLayers brokers) {

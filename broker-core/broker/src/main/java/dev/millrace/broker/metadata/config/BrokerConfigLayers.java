@@ -5,6 +5,7 @@ import dev.millrace.broker.metadata.image.ClusterImage;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configs of one broker, one layer per source. Immutable; any thread.
@@ -31,6 +32,11 @@ public record BrokerConfigLayers(
     public long rateLimit(String name) {
         String value = dynamic.getOrDefault(name, dynamicDefault.get(name));
         return value == null ? Long.MAX_VALUE : Long.parseLong(value.strip());
+    }
+
+    /** Returns a config from the first layer that has it; null if none has. */
+    public @Nullable String value(String name) {
+        return dynamic.getOrDefault(name, dynamicDefault.getOrDefault(name, fixed.get(name)));
     }
 
     /** The configs of one source. */

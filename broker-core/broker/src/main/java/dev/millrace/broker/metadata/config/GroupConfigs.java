@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ public final class GroupConfigs {
             if (key == null) {
                 throw new InvalidConfigurationException("Unknown group config name: " + name);
             }
-            Object parsed = parse(key, value);
+            Object parsed = TopicConfigs.parse(key, value);
             if (parsed instanceof Number number) {
                 checkBounds(name, number.longValue(), brokers);
             }
@@ -65,23 +64,9 @@ public final class GroupConfigs {
         if (key == null) {
             return null;
         }
-        String effective = key.defaultValue();
-        for (BrokerConfigLayers.Layer layer : brokers.inOrder()) {
-            String set = layer.configs().get(name);
-            if (set != null) {
-                effective = set;
-                break;
-            }
-        }
+        String set = brokers.value(name);
+        String effective = set == null ? key.defaultValue() : set;
         return effective == null ? null : ((Number) key.parse(effective)).longValue();
-    }
-
-    private static Object parse(ConfigKey key, String value) {
-        try {
-            return key.parse(value);
-        } catch (ConfigException e) {
-            throw new InvalidConfigurationException(e.getMessage(), e);
-        }
     }
 
     /** Returns the effective value of a numeric config. */
@@ -89,7 +74,7 @@ public final class GroupConfigs {
         ConfigKey key = Objects.requireNonNull(KnownConfigs.group().get(name), name);
         String effective =
                 Objects.requireNonNull(value(name, overrides, brokers).value(), name);
-        return ((Number) parse(key, effective)).longValue();
+        return ((Number) TopicConfigs.parse(key, effective)).longValue();
     }
 
     /**

@@ -53,7 +53,8 @@ public final class TopicConfigs {
         return parse(key, value);
     }
 
-    private static Object parse(ConfigKey key, String value) {
+    /** Parses the value of a topic or a group, and refuses an invalid one with the error for clients. */
+    static Object parse(ConfigKey key, String value) {
         try {
             return key.parse(value);
         } catch (ConfigException e) {

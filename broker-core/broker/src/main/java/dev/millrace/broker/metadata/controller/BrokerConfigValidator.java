@@ -67,13 +67,7 @@ final class BrokerConfigValidator {
 
     /** Returns the current value, or the default. */
     private static String currentValue(ConfigKey key, BrokerConfigLayers brokers) {
-        for (BrokerConfigLayers.Layer layer : brokers.inOrder()) {
-            String set = layer.configs().get(key.name());
-            if (set != null) {
-                return set;
-            }
-        }
-        return Objects.requireNonNull(key.defaultValue());
+        return Objects.requireNonNullElse(brokers.value(key.name()), key.defaultValue());
     }
 
     private static void check(boolean ofAll, String name, String value, BrokerConfigLayers brokers) {

@@ -4,12 +4,10 @@ import dev.millrace.broker.coordinator.group.consumer.DescribeConsumerGroups;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.Repeats;
-import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -45,16 +43,11 @@ final class ConsumerGroupDescribeHandler
         Repeats.requireFew(request.body().data().groupIds().stream(), "groups");
         boolean withOperations = request.body().data().includeAuthorizedOperations();
         RequestedGroups requested = RequestedGroups.of(request.body().data().groupIds(), AclOperation.DESCRIBE, rights);
-        Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());
-        ResponseCollector<List<DescribedGroup>> gathering = new ResponseCollector<>(
-                byPartition.size(),
+        groups.submitByShard(
+                requested.allowed(),
+                DescribeConsumerGroups::new,
+                ConsumerGroupDescribeHandler::failed,
                 answers -> callback.answer(response(answers, requested.refused(), rights, withOperations)));
-        int part = 0;
-        for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
-            List<String> groupIds = entry.getValue();
-            ResponseCallback<List<DescribedGroup>> described = gathering.part(part++, error -> failed(groupIds, error));
-            groups.host().submit(entry.getKey(), described, open -> new DescribeConsumerGroups(groupIds, open));
-        }
     }
 
     private static List<DescribedGroup> failed(List<String> groupIds, ApiException error) {
@@ -69,10 +62,10 @@ final class ConsumerGroupDescribeHandler
     }
 
     private static ConsumerGroupDescribeResponseData response(
-            List<List<DescribedGroup>> answers, List<String> refused, Rights rights, boolean withOperations) {
+            List<DescribedGroup> answers, List<String> refused, Rights rights, boolean withOperations) {
         ConsumerGroupDescribeResponseData response = new ConsumerGroupDescribeResponseData();
         response.groups().addAll(failed(refused, Errors.GROUP_AUTHORIZATION_FAILED.exception()));
-        answers.forEach(response.groups()::addAll);
+        response.groups().addAll(answers);
         if (rights.areChecked()) {
             Predicate<String> describable = rights.permitted(AclOperation.DESCRIBE, ResourceType.TOPIC);
             response.groups().replaceAll(group -> assignedTopics(group).allMatch(describable) ? group : hidden(group));

@@ -3,13 +3,11 @@ package dev.millrace.broker.request.group;
 import dev.millrace.broker.coordinator.group.shard.DeleteGroups;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
-import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -40,17 +38,11 @@ final class DeleteGroupsHandler implements CheckingHandler<DeleteGroupsRequest, 
             ResponseCallback<DeleteGroupsResponseData> callback) {
         RequestedGroups requested = RequestedGroups.of(
                 new LinkedHashSet<>(request.body().data().groupsNames()), AclOperation.DELETE, rights);
-        Map<Integer, List<String>> byPartition = GroupsByPartition.of(groups.host(), requested.allowed());
-        ResponseCollector<List<DeletableGroupResult>> gathering = new ResponseCollector<>(
-                byPartition.size(), answers -> callback.answer(response(answers, requested.refused())));
-        int part = 0;
-        for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
-            List<String> groupIds = entry.getValue();
-            ResponseCallback<List<DeletableGroupResult>> deleted =
-                    gathering.part(part++, error -> failed(groupIds, error));
-            groups.host()
-                    .submit(entry.getKey(), deleted, open -> new DeleteGroups(new LinkedHashSet<>(groupIds), open));
-        }
+        groups.submitByShard(
+                requested.allowed(),
+                (groupIds, open) -> new DeleteGroups(new LinkedHashSet<>(groupIds), open),
+                DeleteGroupsHandler::failed,
+                answers -> callback.answer(response(answers, requested.refused())));
     }
 
     private static List<DeletableGroupResult> failed(List<String> groupIds, ApiException error) {
@@ -63,9 +55,9 @@ final class DeleteGroupsHandler implements CheckingHandler<DeleteGroupsRequest, 
         return results;
     }
 
-    private static DeleteGroupsResponseData response(List<List<DeletableGroupResult>> answers, List<String> refused) {
+    private static DeleteGroupsResponseData response(List<DeletableGroupResult> answers, List<String> refused) {
         DeletableGroupResultCollection results = new DeletableGroupResultCollection();
-        answers.forEach(results::addAll);
+        results.addAll(answers);
         results.addAll(failed(refused, Errors.GROUP_AUTHORIZATION_FAILED.exception()));
         return new DeleteGroupsResponseData().setResults(results);
     }

@@ -4,12 +4,10 @@ import dev.millrace.broker.coordinator.group.classic.DescribeGroups;
 import dev.millrace.broker.request.ApiRequest;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.Repeats;
-import dev.millrace.broker.request.ResponseCollector;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
@@ -40,26 +38,19 @@ final class DescribeGroupsHandler implements CheckingHandler<DescribeGroupsReque
         Repeats.requireFew(request.body().data().groups().stream(), "groups");
         boolean withOperations = request.body().data().includeAuthorizedOperations();
         RequestedGroups requested = RequestedGroups.of(request.body().data().groups(), AclOperation.DESCRIBE, rights);
-        Map<Integer, List<String>> byPartition = GroupsByPartition.ofEach(groups.host(), requested.allowed());
-        ResponseCollector<List<DescribedGroup>> gathering = new ResponseCollector<>(
-                byPartition.size(),
+        groups.<DescribedGroup>submitByShard(
+                requested.allowed(),
+                (groupIds, open) -> new DescribeGroups(groupIds, request.version(), open),
+                (groupIds, error) ->
+                        DescribeGroupsRequest.getErrorDescribedGroupList(groupIds, Errors.forException(error)),
                 answers -> callback.answer(response(answers, requested.refused(), rights, withOperations)));
-        int part = 0;
-        for (Map.Entry<Integer, List<String>> entry : byPartition.entrySet()) {
-            List<String> groupIds = entry.getValue();
-            ResponseCallback<List<DescribedGroup>> described = gathering.part(
-                    part++,
-                    error -> DescribeGroupsRequest.getErrorDescribedGroupList(groupIds, Errors.forException(error)));
-            groups.host()
-                    .submit(entry.getKey(), described, open -> new DescribeGroups(groupIds, request.version(), open));
-        }
     }
 
     private static DescribeGroupsResponseData response(
-            List<List<DescribedGroup>> answers, List<String> refused, Rights rights, boolean withOperations) {
+            List<DescribedGroup> answers, List<String> refused, Rights rights, boolean withOperations) {
         List<DescribedGroup> all = new ArrayList<>(
                 DescribeGroupsRequest.getErrorDescribedGroupList(refused, Errors.GROUP_AUTHORIZATION_FAILED));
-        answers.forEach(all::addAll);
+        all.addAll(answers);
         if (withOperations) {
             for (DescribedGroup group : all) {
                 if (group.errorCode() == Errors.NONE.code()) {

@@ -6,8 +6,17 @@ import dev.millrace.broker.coordinator.group.GroupEvent;
 import dev.millrace.broker.metadata.image.ClusterFeatures;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.image.TopicImage;
+import dev.millrace.broker.request.ResponseCollector;
+import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
@@ -50,5 +59,29 @@ record GroupContext(
             return image.get().topic(id);
         }
         return name == null ? null : image.get().topic(name);
+    }
+
+    /**
+     * Sends one command to each shard that coordinates some of the groups.
+     *
+     * @param failed converts the error of a shard into the results of its groups
+     * @param whole receives all results, shard by shard in the order of the groups, on any thread
+     */
+    <R> void submitByShard(
+            List<String> groupIds,
+            BiFunction<List<String>, ResponseCallback<List<R>>, GroupCommand> command,
+            BiFunction<List<String>, ApiException, List<R>> failed,
+            Consumer<List<R>> whole) {
+        Map<Integer, List<String>> byPartition = groupIds.stream()
+                .collect(Collectors.groupingBy(host::partitionFor, LinkedHashMap::new, Collectors.toList()));
+        ResponseCollector<List<R>> parts = new ResponseCollector<>(
+                byPartition.size(),
+                all -> whole.accept(all.stream().flatMap(List::stream).toList()));
+        int part = 0;
+        for (Map.Entry<Integer, List<String>> shard : byPartition.entrySet()) {
+            List<String> own = shard.getValue();
+            ResponseCallback<List<R>> callback = parts.part(part++, error -> failed.apply(own, error));
+            host.submit(shard.getKey(), callback, open -> command.apply(own, open));
+        }
     }
 }

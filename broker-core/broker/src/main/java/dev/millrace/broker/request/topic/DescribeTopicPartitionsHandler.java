@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.TreeSet;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
@@ -82,8 +81,7 @@ final class DescribeTopicPartitionsHandler
             TopicImage topic = image.topic(name);
             if (topic == null) {
                 // In a request for all topics, the topic was deleted since the previous page. In a request for named
-                // topics, it is an
-                // error.
+                // topics, it is an error.
                 if (!wanted.topics().isEmpty()) {
                     response.topics().add(unknown(name));
                 }
@@ -124,12 +122,8 @@ final class DescribeTopicPartitionsHandler
 
     private static DescribeTopicPartitionsResponseTopic unknown(String name) {
         DescribeTopicPartitionsResponseTopic topic = new DescribeTopicPartitionsResponseTopic().setName(name);
-        try {
-            Topic.validate(name);
-            return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
-        } catch (InvalidTopicException e) {
-            return topic.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code());
-        }
+        Errors error = Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
+        return topic.setErrorCode(error.code());
     }
 
     private DescribeTopicPartitionsResponseTopic describe(
