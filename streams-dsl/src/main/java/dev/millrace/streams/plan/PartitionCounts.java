@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -153,7 +152,10 @@ public final class PartitionCounts {
         for (SubTopology sub : plan.subTopologies()) {
             for (PlanNode node : sub.nodes()) {
                 if (node.step().isJoin() || !node.step().stores().isEmpty()) {
-                    add(meetings, topicsAbove(node), node.step().isJoin());
+                    add(
+                            meetings,
+                            SubTopology.topicsReadBy(node.lineage()),
+                            node.step().isJoin());
                 }
             }
         }
@@ -167,16 +169,6 @@ public final class PartitionCounts {
         meetings.removeAll(linked);
         linked.forEach(each -> topics.addAll(each.topics()));
         meetings.add(new Meeting(topics, joins || linked.stream().anyMatch(Meeting::joins)));
-    }
-
-    private static Set<String> topicsAbove(PlanNode node) {
-        var topics = new LinkedHashSet<String>();
-        for (PlanNode above : node.lineage()) {
-            if (above.step() instanceof Step.Source source) {
-                topics.addAll(source.topics());
-            }
-        }
-        return topics;
     }
 
     private void requireEqual(Meeting meeting) {

@@ -1,5 +1,6 @@
 package dev.millrace.streams.plan;
 
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,10 @@ public record SubTopology(int id, List<PlanNode> nodes) {
 
     /** Returns the topics that are read. Internal topics are without the application's id. */
     public Set<String> sourceTopics() {
+        return topicsReadBy(nodes);
+    }
+
+    static Set<String> topicsReadBy(Collection<PlanNode> nodes) {
         var topics = new LinkedHashSet<String>();
         for (PlanNode node : nodes) {
             if (node.step() instanceof Step.Source source) {

@@ -88,12 +88,8 @@ public record TopologyPlan(
 
     /** Returns the external topics that are only read into tables, without those of global tables. */
     public Set<String> topicsReadAsTables() {
-        var tables = new HashSet<String>();
-        nodes().filter(this::endsInTables).forEach(node -> {
-            if (node.step() instanceof Step.Source source) {
-                tables.addAll(source.topics());
-            }
-        });
+        Set<String> tables = new HashSet<>(
+                SubTopology.topicsReadBy(nodes().filter(this::endsInTables).toList()));
         tables.removeAll(repartitionTopics.keySet());
         return tables;
     }
@@ -163,7 +159,7 @@ public record TopologyPlan(
     }
 
     private boolean hasStep(Predicate<Step> isWanted) {
-        return subTopologies.stream().flatMap(sub -> sub.nodes().stream()).anyMatch(node -> isWanted.test(node.step()));
+        return nodes().anyMatch(node -> isWanted.test(node.step()));
     }
 
     /** Returns the topology as text, in the format of Kafka Streams' {@code Topology#describe}. */

@@ -12,12 +12,4 @@ public record PlainTableOwner(String name, String layout) implements TableOwner 
                         setup.spec().logged() ? setup.topic() : null,
                         new PlainTableOwner(setup.spec().name(), layout));
     }
-
-    @Override
-    public void onResume(byte[] attributes) {}
-
-    @Override
-    public byte[] prepareCheckpoint() {
-        return new byte[0];
-    }
 }

@@ -112,14 +112,6 @@ final class GroupStore implements RestorableStore, TableOwner {
     }
 
     @Override
-    public void onResume(byte[] attributes) {}
-
-    @Override
-    public byte[] prepareCheckpoint() {
-        return Bytes.EMPTY;
-    }
-
-    @Override
     public boolean hasCache() {
         return true;
     }

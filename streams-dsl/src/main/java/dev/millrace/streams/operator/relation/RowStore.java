@@ -24,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,14 +207,6 @@ final class RowStore implements RestorableStore, TableOwner {
     @Override
     public String layout() {
         return setup.spec().layout();
-    }
-
-    @Override
-    public void onResume(byte[] attributes) {}
-
-    @Override
-    public byte[] prepareCheckpoint() {
-        return Bytes.EMPTY;
     }
 
     @Override

@@ -10,10 +10,12 @@ public interface TableOwner {
     String layout();
 
     /** Called before the changelog's tail is restored, if the table continues from a checkpoint. */
-    void onResume(byte[] attributes);
+    default void onResume(byte[] attributes) {}
 
     /** Puts the changes that the store has held back, and returns the attributes for the checkpoint. */
-    byte[] prepareCheckpoint();
+    default byte[] prepareCheckpoint() {
+        return new byte[0];
+    }
 
     /** Returns whether the store caches rows itself, so that the table need not. */
     default boolean hasCache() {
