@@ -2,7 +2,7 @@ package dev.millrace.broker;
 
 import dev.millrace.broker.authorizer.NodeAuthorizer;
 import dev.millrace.broker.authorizer.ServerInfo;
-import dev.millrace.broker.config.Settings;
+import dev.millrace.broker.config.BrokerProperties;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +55,7 @@ final class AuthorizerPlugin {
                 .split(",", -1)) {
             if (!name.isBlank()
                     && !config.listeners().ofController().contains(name.strip())
-                    && !type.name().equals(Settings.STANDARD_AUTHORIZER)) {
+                    && !type.name().equals(BrokerProperties.STANDARD_AUTHORIZER)) {
                 throw new ConfigException(EARLY_START + " has " + name.strip()
                         + ", but only controller listeners start before the authorizer: remove it if " + type.name()
                         + " can load without it");

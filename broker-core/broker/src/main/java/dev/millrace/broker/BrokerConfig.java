@@ -1,26 +1,19 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.config.ClusterSettings;
-import dev.millrace.broker.config.KnownConfigs;
 import dev.millrace.broker.config.SecuritySettings;
-import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.transaction.TransactionConfig;
-import dev.millrace.broker.log.config.CleaningLimits;
 import dev.millrace.broker.log.file.DescriptorLimit;
 import dev.millrace.broker.metadata.command.CreateTopics;
-import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.metadata.config.CordonedLogDirs;
 import dev.millrace.broker.metadata.controller.ControllerSettings;
 import dev.millrace.broker.metadata.controller.PartitionLimit;
-import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.network.NetworkConfig;
-import dev.millrace.broker.network.NetworkServer;
-import dev.millrace.broker.partition.CleanerSettings;
 import dev.millrace.broker.partition.PartitionSettings;
 import dev.millrace.broker.quota.ClientQuotas;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,8 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -55,20 +46,9 @@ public final class BrokerConfig {
             "socket.send.buffer.bytes", "-1",
             "socket.receive.buffer.bytes", "-1");
 
-    private static final String DISK_THREADS = "num.recovery.threads.per.data.dir";
-    private static final String CLEANER_PREFIX = "log.cleaner.";
-    private static final long CLEANER_MAP_BYTES_MIN = 1 << 20;
-    private static final int CLEANER_MAP_PART_OF_HEAP = 8;
+    static final String DISK_THREADS = "num.recovery.threads.per.data.dir";
 
-    /** Share of the direct memory, whose limit equals the maximum heap size by default. */
-    private static final int REQUESTS_PART_OF_HEAP = 4;
-
-    private static final int STRUCTURES_PART_OF_HEAP = 64;
-
-    /** One buffer for reading, one for writing. */
-    private static final int CLEANER_BUFFERS = 2;
-
-    private final Settings settings;
+    private final BrokerProperties settings;
     private final int nodeId;
     private final @Nullable ClusterSettings cluster;
     private final @Nullable Listeners controllerListeners;
@@ -98,14 +78,14 @@ public final class BrokerConfig {
         return DEFAULTS;
     }
 
-    private BrokerConfig(Settings settings, boolean inCluster, Set<String> ownTopics) {
+    private BrokerConfig(BrokerProperties settings, boolean inCluster, Set<String> ownTopics) {
         this.settings = settings;
         this.nodeId = nodeId(settings);
         ClusterSettings cluster = inCluster ? ClusterSettings.of(settings, nodeId) : null;
         this.cluster = cluster;
         this.controllerListeners =
                 cluster != null && cluster.controller() ? Listeners.parseOfController(settings) : null;
-        this.logDirs = logDirs(settings);
+        this.logDirs = StorageSettings.logDirs(settings);
         this.listeners = cluster == null || cluster.broker()
                 ? Listeners.parse(settings)
                 : Objects.requireNonNull(controllerListeners);
@@ -114,22 +94,22 @@ public final class BrokerConfig {
                     + cluster.interBrokerListener() + ": name the listener for other brokers");
         }
         this.security = new NodeSecurity(settings, cluster, listeners, controllerListeners);
-        this.network = network(
+        this.network = NetworkSettings.of(
                 settings,
                 listeners,
                 security,
                 settings.intOf("num.network.threads"),
                 DescriptorLimit.OF_PROCESS.connections());
-        this.metadataLogDir = metadataLogDir(settings, logDirs);
-        CordonedLogDirs cordoned = cordonedLogDirs(settings, logDirs);
+        this.metadataLogDir = StorageSettings.metadataLogDir(settings, logDirs);
+        CordonedLogDirs cordoned = StorageSettings.cordonedLogDirs(settings, logDirs);
         this.controllerSettings = controller(settings, cordoned)
                 .with(new PartitionLimit(Runtime.getRuntime().maxMemory(), ownTopics));
-        this.partitionSettings = partitions(settings, nodeId, cordoned);
+        this.partitionSettings = StorageSettings.partitions(settings, nodeId, cordoned);
         this.internalTopics =
                 InternalTopicSpecifications.of(settings, cluster == null ? 1 : cluster.internalReplicas());
-        this.groupConfig = groups(settings);
+        this.groupConfig = CoordinatorSettings.groups(settings);
         this.offsetsCommitTimeoutMs = settings.intOf("offsets.commit.timeout.ms");
-        this.transactionConfig = transactions(settings);
+        this.transactionConfig = CoordinatorSettings.transactions(settings);
         this.autoCreateTopics = settings.booleanOf("auto.create.topics.enable");
         this.fetchBytesMax = settings.intOf("fetch.max.bytes");
         // More loops than cores would only add context switches.
@@ -140,7 +120,7 @@ public final class BrokerConfig {
         this.quotaWindowSeconds = settings.intOf("quota.window.size.seconds");
         this.rack = (String) settings.optional("broker.rack");
         this.metricsReporters = settings.listOf(MetricsReporters.SETTING);
-        this.notices = notices(settings, security);
+        this.notices = SettingNotices.of(settings, security, hasAuthorizer());
     }
 
     /**
@@ -151,7 +131,7 @@ public final class BrokerConfig {
      *     value and the expected ones; or settings that contradict each other
      */
     public static BrokerConfig parse(Map<String, String> settings) {
-        Settings parsed = new Settings(settings, DEFAULTS);
+        BrokerProperties parsed = new BrokerProperties(settings, DEFAULTS);
         return ClusterSettings.describeCluster(parsed, nodeId(parsed))
                 ? parseForCluster(settings)
                 : new BrokerConfig(parsed, false, Set.of());
@@ -165,7 +145,7 @@ public final class BrokerConfig {
     private static BrokerConfig parseForCluster(Map<String, String> settings, Set<String> ownTopics) {
         Map<String, String> defaults = new HashMap<>(DEFAULTS);
         defaults.putAll(ClusterSettings.DEFAULTS);
-        return new BrokerConfig(new Settings(settings, defaults), true, ownTopics);
+        return new BrokerConfig(new BrokerProperties(settings, defaults), true, ownTopics);
     }
 
     /** Returns these settings for a node in a cluster. */
@@ -202,7 +182,7 @@ public final class BrokerConfig {
 
     /** Returns the settings of the controller's own server, which keeps busy clients from delaying elections and heartbeats. */
     NetworkConfig controllerNetwork() {
-        return network(
+        return NetworkSettings.of(
                 settings,
                 Objects.requireNonNull(controllerListeners),
                 security,
@@ -243,10 +223,7 @@ public final class BrokerConfig {
     }
 
     boolean hasAuthorizer() {
-        return hasAuthorizer(settings);
-    }
 
-    private static boolean hasAuthorizer(Settings settings) {
         return !settings.configured().getOrDefault(AuthorizerPlugin.SETTING, "").isEmpty();
     }
 
@@ -258,6 +235,10 @@ public final class BrokerConfig {
     /** Returns the explicitly configured settings as written, including those of plugins. */
     Map<String, String> configured() {
         return settings.configured();
+    }
+
+    BrokerProperties settings() {
+        return settings;
     }
 
     /** log.dirs; never empty. */
@@ -352,53 +333,7 @@ public final class BrokerConfig {
         return new ClientQuotas(quotaWindows, quotaWindowSeconds);
     }
 
-    /** Applies the dynamic connection limits of the image to the server. */
-    void limitConnections(ClusterImage image, NetworkServer server) {
-        BrokerConfigLayers layers = BrokerConfigLayers.of(image, nodeId, Map.of());
-        server.limitConnections(
-                ConnectionSettings.of(settings, listeners, layers).atMost(DescriptorLimit.OF_PROCESS.connections()));
-    }
-
-    /** Returns the number of threads in the disk pool, including dynamic settings. */
-    int diskThreads(ClusterImage image) {
-        return dynamic(DISK_THREADS, BrokerConfigLayers.of(image, nodeId, Map.of()), diskThreads / logDirs.size())
-                * logDirs.size();
-    }
-
-    /**
-     * Returns the settings of the log cleaner, including dynamic settings.
-     *
-     * @throws ConfigException when settings from different layers contradict each other
-     */
-    CleanerSettings cleaner(ClusterImage image) {
-        BrokerConfigLayers layers = BrokerConfigLayers.of(image, nodeId, Map.of());
-        Map<String, String> merged = new HashMap<>(settings.effective());
-        for (Map<String, String> layer : List.of(layers.dynamicDefault(), layers.dynamic())) {
-            layer.forEach((name, value) -> {
-                if (name.startsWith(CLEANER_PREFIX)) {
-                    merged.put(name, value);
-                }
-            });
-        }
-        return cleaner(new Settings(merged, DEFAULTS));
-    }
-
-    /** Returns the rate limit of all moves between log directories together. Only a dynamic setting can change it. */
-    long moveBytesPerSecond(ClusterImage image) {
-        return BrokerConfigLayers.of(image, nodeId, Map.of()).rateLimit(BrokerConfigLayers.MOVE_BYTES_PER_SECOND);
-    }
-
-    private static int dynamic(String name, BrokerConfigLayers layers, int fixed) {
-        for (BrokerConfigLayers.Layer layer : layers.inOrder()) {
-            String value = layer.configs().get(name);
-            if (value != null) {
-                return Integer.parseInt(value.strip());
-            }
-        }
-        return fixed;
-    }
-
-    private static int nodeId(Settings settings) {
+    private static int nodeId(BrokerProperties settings) {
         int brokerId = settings.intOf("broker.id");
         if (brokerId < 0) {
             return settings.intOf("node.id");
@@ -410,165 +345,12 @@ public final class BrokerConfig {
         return brokerId;
     }
 
-    private static List<String> logDirNames(Settings settings) {
-        boolean single = settings.isSet("log.dir") && !settings.isSet("log.dirs");
-        return settings.listOf(single ? "log.dir" : "log.dirs");
-    }
-
-    private static List<Path> logDirs(Settings settings) {
-        List<Path> directories = logDirNames(settings).stream()
-                .map(directory -> Path.of(directory).toAbsolutePath().normalize())
-                .toList();
-        if (directories.isEmpty()) {
-            throw new ConfigException("log.dirs=: expected a directory");
-        }
-        if (Set.copyOf(directories).size() < directories.size()) {
-            throw new ConfigException("log.dirs=" + String.join(",", settings.listOf("log.dirs"))
-                    + ": a directory is listed twice; list each one once");
-        }
-        return directories;
-    }
-
-    /** Accepts a directory as written in log.dirs, or by the absolute path that admin tools show. */
-    private static CordonedLogDirs cordonedLogDirs(Settings settings, List<Path> logDirs) {
-        Map<String, String> paths = new HashMap<>();
-        List<String> names = logDirNames(settings);
-        for (int i = 0; i < names.size(); i++) {
-            String path = logDirs.get(i).toString();
-            paths.put(names.get(i), path);
-            paths.put(path, path);
-        }
-        return new CordonedLogDirs(paths, String.join(",", settings.listOf(CordonedLogDirs.SETTING)));
-    }
-
-    private static Path metadataLogDir(Settings settings, List<Path> logDirs) {
-        Object directory = settings.optional("metadata.log.dir");
-        return directory == null
-                ? logDirs.get(0)
-                : Path.of(directory.toString()).toAbsolutePath().normalize();
-    }
-
-    private static ControllerSettings controller(Settings settings, CordonedLogDirs cordoned) {
+    private static ControllerSettings controller(BrokerProperties settings, CordonedLogDirs cordoned) {
         return new ControllerSettings(
                 settings.intOf("num.partitions"),
                 (short) settings.intOf("default.replication.factor"),
                 settings.booleanOf("delete.topic.enable"),
                 settings.effective(),
                 cordoned);
-    }
-
-    private static PartitionSettings partitions(Settings settings, int nodeId, CordonedLogDirs cordoned) {
-        return new PartitionSettings(
-                nodeId,
-                settings.longOf("log.retention.check.interval.ms"),
-                settings.intOf("producer.id.expiration.ms"),
-                settings.intOf("producer.id.expiration.check.interval.ms"),
-                cleaner(settings),
-                settings.optional("num.replica.alter.log.dirs.threads") instanceof Integer moves ? moves : 0,
-                settings.effective(),
-                cordoned);
-    }
-
-    private static CleanerSettings cleaner(Settings settings) {
-        int cleanings = settings.intOf("log.cleaner.threads");
-        int sharing = Math.max(1, cleanings);
-        long mapBytes = settings.longOf("log.cleaner.dedupe.buffer.size");
-        if (mapBytes / sharing < CLEANER_MAP_BYTES_MIN) {
-            throw new ConfigException("log.cleaner.dedupe.buffer.size=" + mapBytes + ": expected "
-                    + CLEANER_MAP_BYTES_MIN + " or more for each of log.cleaner.threads=" + cleanings);
-        }
-        if (!settings.isSet("log.cleaner.dedupe.buffer.size")) {
-            // Kafka's default assumes Kafka's heap size.
-            mapBytes = Math.min(mapBytes, Runtime.getRuntime().maxMemory() / CLEANER_MAP_PART_OF_HEAP);
-        }
-        return new CleanerSettings(
-                settings.booleanOf("log.cleaner.enable"),
-                cleanings,
-                settings.longOf("log.cleaner.backoff.ms"),
-                (Double) Objects.requireNonNull(settings.optional("log.cleaner.io.max.bytes.per.second")),
-                new CleaningLimits(
-                        mapBytes / sharing,
-                        (Double) Objects.requireNonNull(settings.optional("log.cleaner.io.buffer.load.factor")),
-                        settings.intOf("log.cleaner.io.buffer.size") / sharing / CLEANER_BUFFERS));
-    }
-
-    private static NetworkConfig network(
-            Settings settings, Listeners listeners, NodeSecurity security, int threads, int connectionsMax) {
-        int requestBytesMax = settings.intOf("socket.request.max.bytes");
-        long queuedBytesMax = settings.longOf("queued.max.request.bytes");
-        if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {
-            throw new ConfigException("queued.max.request.bytes=" + queuedBytesMax
-                    + ": expected at least socket.request.max.bytes=" + requestBytesMax);
-        }
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        if (queuedBytesMax <= 0) {
-            // Kafka's default is no limit: a request larger than the JVM's memory would end in an OutOfMemoryError.
-            queuedBytesMax = heapBytes / REQUESTS_PART_OF_HEAP;
-        }
-        return new NetworkConfig(
-                listeners.bound(),
-                threads,
-                (int) Math.min(requestBytesMax, queuedBytesMax),
-                queuedBytesMax,
-                (int) Math.min(Integer.MAX_VALUE, heapBytes / STRUCTURES_PART_OF_HEAP),
-                settings.longOf("connections.max.idle.ms"),
-                settings.intOf("socket.send.buffer.bytes"),
-                settings.intOf("socket.receive.buffer.bytes"),
-                settings.intOf("socket.listen.backlog.size"),
-                ConnectionSettings.of(settings, listeners).atMost(connectionsMax),
-                security.secured());
-    }
-
-    private static TransactionConfig transactions(Settings settings) {
-        return new TransactionConfig(
-                settings.intOf("transaction.max.timeout.ms"),
-                settings.intOf("transactional.id.expiration.ms"),
-                settings.intOf("transaction.remove.expired.transaction.cleanup.interval.ms"));
-    }
-
-    private static GroupConfig groups(Settings settings) {
-        return new GroupConfig(
-                settings.intOf("group.min.session.timeout.ms"),
-                settings.intOf("group.max.session.timeout.ms"),
-                settings.intOf("group.initial.rebalance.delay.ms"),
-                settings.intOf("group.max.size"),
-                settings.intOf("offset.metadata.max.bytes"),
-                TimeUnit.MINUTES.toMillis(settings.intOf("offsets.retention.minutes")),
-                settings.longOf("offsets.retention.check.interval.ms"),
-                ConsumerGroupSettings.of(settings));
-    }
-
-    private static List<String> notices(Settings settings, NodeSecurity security) {
-        List<String> notices = new ArrayList<>(security.notices());
-        Set<String> unused = new TreeSet<>(settings.unused());
-        unused.removeIf(security::isUsed);
-        // Topic defaults are read when a topic needs them.
-        KnownConfigs.topic().values().forEach(key -> unused.removeAll(key.synonyms()));
-        if (MetricsReporters.loadable(settings.listOf(MetricsReporters.SETTING)).isEmpty()) {
-            if (settings.isSet(MetricsReporters.SETTING)) {
-                unused.add(MetricsReporters.SETTING);
-            }
-        } else {
-            unused.removeIf(name -> name.startsWith(MetricsReporters.CONTEXT_PREFIX));
-        }
-        unused.removeAll(List.of(OperatorPolicies.CREATE_TOPIC_POLICY, OperatorPolicies.ALTER_CONFIG_POLICY));
-        if (hasAuthorizer(settings)) {
-            unused.removeAll(AuthorizerPlugin.SETTINGS);
-        }
-        notices.addAll(settings.pluginNotices());
-        notices.addAll(settings.ignoredNotices());
-        for (String name : unused) {
-            notices.add("Setting " + name + " has no effect: " + reasonUnused(name));
-        }
-        return List.copyOf(notices);
-    }
-
-    private static String reasonUnused(String name) {
-        if (AuthorizerPlugin.SETTINGS.contains(name)) {
-            return "authorizer.class.name is not set, so every client may do everything";
-        }
-        return SecuritySettings.isAboutSecurity(name)
-                ? "it applies to none of this node's listeners; see listener.security.protocol.map"
-                : "Millrace does not use this Apache Kafka setting";
     }
 }

@@ -1,6 +1,6 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.config.Settings;
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.metadata.command.CreateTopics;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +15,11 @@ final class InternalTopicSpecifications {
 
     private InternalTopicSpecifications() {}
 
-    static List<CreateTopics.NewTopic> of(Settings settings, short defaultReplicas) {
+    static List<CreateTopics.NewTopic> of(BrokerProperties settings, short defaultReplicas) {
         return List.of(consumerOffsets(settings, defaultReplicas), transactionState(settings, defaultReplicas));
     }
 
-    private static CreateTopics.NewTopic consumerOffsets(Settings settings, short defaultReplicas) {
+    private static CreateTopics.NewTopic consumerOffsets(BrokerProperties settings, short defaultReplicas) {
         return CreateTopics.NewTopic.of(
                 Topic.GROUP_METADATA_TOPIC_NAME,
                 settings.intOf("offsets.topic.num.partitions"),
@@ -33,7 +33,7 @@ final class InternalTopicSpecifications {
                         Integer.toString(settings.intOf("offsets.topic.segment.bytes"))));
     }
 
-    private static CreateTopics.NewTopic transactionState(Settings settings, short defaultReplicas) {
+    private static CreateTopics.NewTopic transactionState(BrokerProperties settings, short defaultReplicas) {
         short replicas = replicas(settings, defaultReplicas, "transaction.state.log.replication.factor");
         int minInsyncReplicas = settings.isSet("transaction.state.log.min.isr")
                 ? settings.intOf("transaction.state.log.min.isr")
@@ -55,7 +55,7 @@ final class InternalTopicSpecifications {
                         Integer.toString(settings.intOf("transaction.state.log.segment.bytes"))));
     }
 
-    private static short replicas(Settings settings, short defaultReplicas, String key) {
+    private static short replicas(BrokerProperties settings, short defaultReplicas, String key) {
         return settings.isSet(key) ? settings.shortOf(key) : defaultReplicas;
     }
 }

@@ -1,7 +1,7 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.config.ClusterSettings;
-import dev.millrace.broker.config.Settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -36,16 +36,16 @@ record Listeners(
     private static final Pattern ADDRESS = Pattern.compile("([^:/]+)://\\[?([^\\]]*?)\\]?:(-?\\d+)");
 
     /** Returns the listeners for clients. */
-    static Listeners parse(Settings settings) {
+    static Listeners parse(BrokerProperties settings) {
         return parse(settings, false);
     }
 
     /** Returns the controller listeners in place of those for clients. */
-    static Listeners parseOfController(Settings settings) {
+    static Listeners parseOfController(BrokerProperties settings) {
         return parse(settings, true);
     }
 
-    private static Listeners parse(Settings settings, boolean controller) {
+    private static Listeners parse(BrokerProperties settings, boolean controller) {
         List<String> ofController = settings.listOf("controller.listener.names").stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
@@ -120,7 +120,7 @@ record Listeners(
     }
 
     /** Returns the protocol of every listener name. */
-    static Map<String, SecurityProtocol> protocols(Settings settings, List<String> ofController) {
+    static Map<String, SecurityProtocol> protocols(BrokerProperties settings, List<String> ofController) {
         Map<String, SecurityProtocol> protocols = new LinkedHashMap<>();
         String map = settings.textOf("listener.security.protocol.map");
         for (String entry : map.split(",")) {
@@ -149,7 +149,7 @@ record Listeners(
     }
 
     private static List<Endpoint> endpoints(
-            String setting, Settings settings, Map<String, SecurityProtocol> protocols) {
+            String setting, BrokerProperties settings, Map<String, SecurityProtocol> protocols) {
         List<Endpoint> endpoints = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (String item : settings.listOf(setting)) {
@@ -196,7 +196,7 @@ record Listeners(
         }
     }
 
-    private static @Nullable String interBroker(Settings settings, List<Endpoint> bound) {
+    private static @Nullable String interBroker(BrokerProperties settings, List<Endpoint> bound) {
         Object set = settings.optional("inter.broker.listener.name");
         String name = ClusterSettings.interBrokerListener(settings);
         if (bound.stream().anyMatch(endpoint -> endpoint.listener().equals(name))) {

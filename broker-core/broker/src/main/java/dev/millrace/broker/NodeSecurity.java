@@ -1,9 +1,9 @@
 package dev.millrace.broker;
 
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.config.ClusterSettings;
 import dev.millrace.broker.config.RequestedProtection;
 import dev.millrace.broker.config.SecuritySettings;
-import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.network.ListenerSettings;
 import dev.millrace.broker.network.TlsListeners;
 import java.net.InetAddress;
@@ -49,7 +49,7 @@ final class NodeSecurity {
      * @throws ConfigException naming a security setting that the node would not enforce
      */
     NodeSecurity(
-            Settings settings,
+            BrokerProperties settings,
             @Nullable ClusterSettings cluster,
             Listeners listeners,
             @Nullable Listeners ofController) {
@@ -111,7 +111,7 @@ final class NodeSecurity {
         return listener.equals(listeners.interBroker()) ? ListenerSettings.Peers.BROKERS : ListenerSettings.Peers.NONE;
     }
 
-    private void requireProtocol(Settings settings, String interBroker) {
+    private void requireProtocol(BrokerProperties settings, String interBroker) {
         SecurityProtocol actual = listeners.protocolOf(interBroker);
         String wanted = settings.textOf(INTER_BROKER_PROTOCOL);
         if (!wanted.equals(SecurityProtocol.PLAINTEXT.name) && !wanted.equals(actual.name)) {

@@ -39,7 +39,7 @@ public record ClusterSettings(
             "replica.socket.timeout.ms", "5000");
 
     /** Returns whether the settings describe more than one node that runs on its own. */
-    public static boolean describeCluster(Settings settings, int nodeId) {
+    public static boolean describeCluster(BrokerProperties settings, int nodeId) {
         List<String> voters = settings.listOf(QuorumSettings.VOTERS);
         return !settings.listOf("process.roles").containsAll(List.of("broker", "controller"))
                 || voters.stream().anyMatch(voter -> !voter.startsWith(nodeId + "@"))
@@ -47,7 +47,7 @@ public record ClusterSettings(
                 || settings.booleanOf(QuorumSettings.AUTO_JOIN);
     }
 
-    public static ClusterSettings of(Settings settings, int nodeId) {
+    public static ClusterSettings of(BrokerProperties settings, int nodeId) {
         List<String> roles = settings.listOf("process.roles");
         if (!roles.contains("broker") && !roles.contains("controller")) {
             throw new ConfigException(
@@ -77,7 +77,7 @@ public record ClusterSettings(
     }
 
     /** Kafka falls back to the listener with the protocol's name. */
-    public static String interBrokerListener(Settings settings) {
+    public static String interBrokerListener(BrokerProperties settings) {
         Object set = settings.optional("inter.broker.listener.name");
         return set == null
                 ? settings.textOf("security.inter.broker.protocol")

@@ -48,7 +48,7 @@ public record QuorumSettings(
             Pattern.compile("(?:(\\d{1,9})@)?(?:\\w+://)?\\[?([\\w.:%-]+?)]?:(\\d{1,5})");
     private static final int PORT_MAX = 65_535;
 
-    static QuorumSettings of(Settings settings, int nodeId, boolean controller) {
+    static QuorumSettings of(BrokerProperties settings, int nodeId, boolean controller) {
         List<Node> voters = nodes(settings, VOTERS);
         List<Node> servers = nodes(settings, BOOTSTRAP_SERVERS);
         if (voters.isEmpty() && servers.isEmpty()) {
@@ -91,7 +91,7 @@ public record QuorumSettings(
                 settings.longOf("unclean.leader.election.interval.ms"));
     }
 
-    private static List<Node> nodes(Settings settings, String name) {
+    private static List<Node> nodes(BrokerProperties settings, String name) {
         boolean withId = name.equals(VOTERS);
         List<Node> nodes = new ArrayList<>();
         for (String item : new LinkedHashSet<>(settings.listOf(name))) {

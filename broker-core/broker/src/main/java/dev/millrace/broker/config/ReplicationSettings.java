@@ -31,7 +31,7 @@ public record ReplicationSettings(
     public static final String SELECTOR = "replica.selector.class";
     private static final String RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
-    static ReplicationSettings of(Settings settings) {
+    static ReplicationSettings of(BrokerProperties settings) {
         Object selector = settings.optional(SELECTOR);
         if (selector != null && !selector.equals(RACK_AWARE)) {
             throw new ConfigException(

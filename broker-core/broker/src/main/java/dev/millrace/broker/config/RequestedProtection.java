@@ -50,7 +50,7 @@ public record RequestedProtection(Collection<SecurityProtocol> protocols, boolea
             return "no listener asks for a login: use SASL_SSL in listeners";
         }
         if (asksForAcls(name, value) && !hasAuthorizer) {
-            return "every client may do everything: set authorizer.class.name=" + Settings.STANDARD_AUTHORIZER;
+            return "every client may do everything: set authorizer.class.name=" + BrokerProperties.STANDARD_AUTHORIZER;
         }
         if (name.equals("delegation.token.secret.key") && protocols.stream().anyMatch(SecuritySettings::usesSasl)) {
             return "this node neither issues nor accepts delegation tokens: keep Apache Kafka";

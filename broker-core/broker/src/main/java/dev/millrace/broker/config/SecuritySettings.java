@@ -18,7 +18,7 @@ public final class SecuritySettings {
     private static final String DEFAULT_PRINCIPAL_BUILDER =
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder";
 
-    private final Settings settings;
+    private final BrokerProperties settings;
     private final Map<String, SecurityProtocol> listeners;
 
     /**
@@ -28,7 +28,7 @@ public final class SecuritySettings {
      * @param known the names of all listeners, including those of other nodes
      * @throws ConfigException naming a setting that would not be enforced
      */
-    public SecuritySettings(Settings settings, Map<String, SecurityProtocol> listeners, Set<String> known) {
+    public SecuritySettings(BrokerProperties settings, Map<String, SecurityProtocol> listeners, Set<String> known) {
         this.settings = settings;
         this.listeners = listeners;
         if (listeners.values().stream().anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT)) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.config.ClusterSettings;
-import dev.millrace.broker.config.Settings;
 import dev.millrace.broker.peer.ConnectionRefusedException;
 import dev.millrace.broker.peer.PeerNetwork;
 import dev.millrace.broker.simulation.ManualLoop;
@@ -74,8 +74,8 @@ class QuorumDiscoveryTest implements PeerNetwork {
     }
 
     private CompletableFuture<QuorumDiscovery.Outcome> discover(int nodeId, @Nullable String standaloneId) {
-        Settings settings =
-                new Settings(Map.of("controller.quorum.bootstrap.servers", "a:1,b:2,c:3"), BrokerConfig.defaults());
+        BrokerProperties settings = new BrokerProperties(
+                Map.of("controller.quorum.bootstrap.servers", "a:1,b:2,c:3"), BrokerConfig.defaults());
         var outcome = new QuorumDiscovery(
                         ClusterSettings.of(settings, nodeId), loop, this, standaloneId, standaloneId != null)
                 .start();

@@ -1,25 +1,30 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.config.Settings;
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.metadata.config.BrokerConfigLayers;
 import dev.millrace.broker.network.ConnectionLimits;
+import dev.millrace.broker.network.NetworkConfig;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the connection limits from the configuration file and from dynamic settings. */
-final class ConnectionSettings {
+/** Reads the settings of a network server, and the dynamic settings of its connection limits. */
+final class NetworkSettings {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionSettings.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkSettings.class);
     private static final String OVERRIDES = "max.connections.per.ip.overrides";
+
+    /** Share of the direct memory, whose limit equals the maximum heap size by default. */
+    private static final int REQUESTS_PART_OF_HEAP = 4;
+
+    private static final int STRUCTURES_PART_OF_HEAP = 64;
 
     /** Looks up a setting by name; null when it is not set. */
     private interface Values {
@@ -27,14 +32,37 @@ final class ConnectionSettings {
         String of(String name);
     }
 
-    private ConnectionSettings() {}
+    private NetworkSettings() {}
 
-    /**
-     * Reads the limits from the configuration file.
-     *
-     * @throws ConfigException when a value is invalid
-     */
-    static ConnectionLimits of(Settings settings, Listeners listeners) {
+    /** @throws ConfigException when a value is invalid */
+    static NetworkConfig of(
+            BrokerProperties settings, Listeners listeners, NodeSecurity security, int threads, int connectionsMax) {
+        int requestBytesMax = settings.intOf("socket.request.max.bytes");
+        long queuedBytesMax = settings.longOf("queued.max.request.bytes");
+        if (queuedBytesMax > 0 && queuedBytesMax < requestBytesMax) {
+            throw new ConfigException("queued.max.request.bytes=" + queuedBytesMax
+                    + ": expected at least socket.request.max.bytes=" + requestBytesMax);
+        }
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        if (queuedBytesMax <= 0) {
+            // Kafka's default is no limit: a request larger than the JVM's memory would end in an OutOfMemoryError.
+            queuedBytesMax = heapBytes / REQUESTS_PART_OF_HEAP;
+        }
+        return new NetworkConfig(
+                listeners.bound(),
+                threads,
+                (int) Math.min(requestBytesMax, queuedBytesMax),
+                queuedBytesMax,
+                (int) Math.min(Integer.MAX_VALUE, heapBytes / STRUCTURES_PART_OF_HEAP),
+                settings.longOf("connections.max.idle.ms"),
+                settings.intOf("socket.send.buffer.bytes"),
+                settings.intOf("socket.receive.buffer.bytes"),
+                settings.intOf("socket.listen.backlog.size"),
+                limits(settings, listeners).atMost(connectionsMax),
+                security.secured());
+    }
+
+    private static ConnectionLimits limits(BrokerProperties settings, Listeners listeners) {
         return limits(name -> settings.isSet(name) ? settings.configured().get(name) : null, settings, listeners);
     }
 
@@ -42,22 +70,16 @@ final class ConnectionSettings {
      * Reads the limits with dynamic settings first. Logs an invalid dynamic setting and falls back to the configuration
      * file.
      */
-    static ConnectionLimits of(Settings settings, Listeners listeners, BrokerConfigLayers layers) {
-        Values configured = settings.configured()::get;
-        Values values = name -> layers.inOrder().stream()
-                .map(layer -> layer.configs().get(name))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseGet(() -> configured.of(name));
+    static ConnectionLimits dynamicLimits(BrokerProperties settings, Listeners listeners, BrokerConfigLayers layers) {
         try {
-            return limits(values, settings, listeners);
+            return limits(layers::value, settings, listeners);
         } catch (ConfigException e) {
             LOG.warn("Ignoring invalid dynamic connection limits: {}", e.getMessage());
-            return limits(configured, settings, listeners);
+            return limits(layers.fixed()::get, settings, listeners);
         }
     }
 
-    private static ConnectionLimits limits(Values values, Settings settings, Listeners listeners) {
+    private static ConnectionLimits limits(Values values, BrokerProperties settings, Listeners listeners) {
         Map<String, ConnectionLimits.OfListener> ofListeners = new HashMap<>();
         for (Endpoint listener : listeners.bound()) {
             String prefix = "listener.name." + listener.listener().toLowerCase(Locale.ROOT) + ".";

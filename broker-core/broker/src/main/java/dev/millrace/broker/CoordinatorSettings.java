@@ -1,23 +1,45 @@
 package dev.millrace.broker;
 
-import dev.millrace.broker.config.Settings;
+import dev.millrace.broker.config.BrokerProperties;
 import dev.millrace.broker.coordinator.group.ConsumerGroupConfig;
 import dev.millrace.broker.coordinator.group.ConsumerGroupConfig.Bounded;
 import dev.millrace.broker.coordinator.group.ConsumerGroupConfig.Migration;
+import dev.millrace.broker.coordinator.group.GroupConfig;
+import dev.millrace.broker.coordinator.transaction.TransactionConfig;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Reads the settings {@code group.consumer.*} and checks that they are consistent. */
-final class ConsumerGroupSettings {
+/** Reads the settings of groups and transactions, and checks that they are consistent. */
+final class CoordinatorSettings {
 
     private static final String PREFIX = "group.consumer.";
     private static final String SESSION = "session.timeout.ms";
     private static final String HEARTBEAT = "heartbeat.interval.ms";
 
-    private ConsumerGroupSettings() {}
+    private CoordinatorSettings() {}
+
+    static TransactionConfig transactions(BrokerProperties settings) {
+        return new TransactionConfig(
+                settings.intOf("transaction.max.timeout.ms"),
+                settings.intOf("transactional.id.expiration.ms"),
+                settings.intOf("transaction.remove.expired.transaction.cleanup.interval.ms"));
+    }
 
     /** @throws ConfigException with a one-line message for the user */
-    static ConsumerGroupConfig of(Settings settings) {
+    static GroupConfig groups(BrokerProperties settings) {
+        return new GroupConfig(
+                settings.intOf("group.min.session.timeout.ms"),
+                settings.intOf("group.max.session.timeout.ms"),
+                settings.intOf("group.initial.rebalance.delay.ms"),
+                settings.intOf("group.max.size"),
+                settings.intOf("offset.metadata.max.bytes"),
+                TimeUnit.MINUTES.toMillis(settings.intOf("offsets.retention.minutes")),
+                settings.longOf("offsets.retention.check.interval.ms"),
+                consumerGroups(settings));
+    }
+
+    private static ConsumerGroupConfig consumerGroups(BrokerProperties settings) {
         Bounded session = bounded(settings, SESSION);
         Bounded heartbeat = bounded(settings, HEARTBEAT);
         if (heartbeat.value() >= session.value()) {
@@ -35,7 +57,7 @@ final class ConsumerGroupSettings {
                 Migration.valueOf(settings.textOf(PREFIX + "migration.policy").toUpperCase(Locale.ROOT)));
     }
 
-    private static Bounded bounded(Settings settings, String key) {
+    private static Bounded bounded(BrokerProperties settings, String key) {
         Bounded bounded = new Bounded(
                 settings.intOf(PREFIX + key),
                 settings.intOf(PREFIX + "min." + key),

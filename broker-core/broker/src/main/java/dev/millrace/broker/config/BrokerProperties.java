@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Owns the settings of one broker: checks the configured values, supplies defaults, and converts to Java types. Tracks
  * which settings were read; single-threaded until all are read.
  */
-public final class Settings {
+public final class BrokerProperties {
 
     private static final List<String> OPEN_PREFIXES =
             List.of("listener.name.", "config.providers.", "metrics.context.");
@@ -48,7 +48,7 @@ public final class Settings {
      * @throws ConfigException for an invalid value, with the expected ones; or for an unknown key, with the nearest
      *     match, unless it may belong to a plugin or is one of the {@link IgnoredSettings}
      */
-    public Settings(Map<String, String> configured, Map<String, String> defaults) {
+    public BrokerProperties(Map<String, String> configured, Map<String, String> defaults) {
         this.defaults = defaults;
         configured.forEach((name, value) -> {
             if (OPEN_PREFIXES.stream().noneMatch(name::startsWith)) {
