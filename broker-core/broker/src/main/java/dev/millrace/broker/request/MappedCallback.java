@@ -5,15 +5,7 @@ import java.util.function.Function;
 import org.apache.kafka.common.errors.ApiException;
 
 /** Converts the answer of a command before it passes it to the target callback. */
-public final class MappedCallback<A, R> implements ResponseCallback<A> {
-
-    private final ResponseCallback<R> target;
-    private final Function<A, R> mapping;
-
-    public MappedCallback(ResponseCallback<R> target, Function<A, R> mapping) {
-        this.target = target;
-        this.mapping = mapping;
-    }
+public record MappedCallback<A, R>(ResponseCallback<R> target, Function<A, R> mapping) implements ResponseCallback<A> {
 
     @Override
     public void answer(A value) {

@@ -14,16 +14,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 
 /** Handles DescribeCluster (key 60): lists the brokers, with their addresses for the client's listener. */
-final class DescribeClusterHandler implements CheckingHandler<DescribeClusterRequest, DescribeClusterResponseData> {
+record DescribeClusterHandler(BrokerContext context)
+        implements CheckingHandler<DescribeClusterRequest, DescribeClusterResponseData> {
 
     /** The endpoint type for brokers; type 2 stands for controllers (KIP-919). */
     private static final byte BROKERS = 1;
-
-    private final BrokerContext context;
-
-    DescribeClusterHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

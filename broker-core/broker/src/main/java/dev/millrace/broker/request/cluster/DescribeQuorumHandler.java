@@ -19,16 +19,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 
 /** Handles DescribeQuorum (key 55): lists the voters of the metadata log. This node is the only one. */
-final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequest, DescribeQuorumResponseData> {
+record DescribeQuorumHandler(BrokerContext context)
+        implements ApiHandler<DescribeQuorumRequest, DescribeQuorumResponseData> {
 
     /** The first version that identifies voters by directory and lists the nodes' addresses (KIP-853). */
     private static final short DIRECTORIES_VERSION_MIN = 2;
-
-    private final BrokerContext context;
-
-    DescribeQuorumHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

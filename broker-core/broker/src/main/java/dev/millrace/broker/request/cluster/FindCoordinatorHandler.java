@@ -26,16 +26,11 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles FindCoordinator (key 10): returns the broker that coordinates a group or a transactional id. The first
  * request creates the coordinators' topic and is answered once the topic exists.
  */
-final class FindCoordinatorHandler implements CheckingHandler<FindCoordinatorRequest, FindCoordinatorResponseData> {
+record FindCoordinatorHandler(InternalTopics topics)
+        implements CheckingHandler<FindCoordinatorRequest, FindCoordinatorResponseData> {
 
     private static final short BATCHED_VERSION_MIN = FindCoordinatorRequest.MIN_BATCHED_VERSION;
     private static final int NO_NODE = -1;
-
-    private final InternalTopics topics;
-
-    FindCoordinatorHandler(InternalTopics topics) {
-        this.topics = topics;
-    }
 
     @Override
     public ApiKeys key() {

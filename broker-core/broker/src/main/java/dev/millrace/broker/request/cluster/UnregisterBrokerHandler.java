@@ -16,13 +16,8 @@ import org.apache.kafka.common.requests.UnregisterBrokerRequest;
  * Handles UnregisterBroker (key 64), which removes the registration of a stopped broker. It always fails, because this
  * broker is the only one and is running.
  */
-final class UnregisterBrokerHandler implements ApiHandler<UnregisterBrokerRequest, UnregisterBrokerResponseData> {
-
-    private final BrokerContext context;
-
-    UnregisterBrokerHandler(BrokerContext context) {
-        this.context = context;
-    }
+record UnregisterBrokerHandler(BrokerContext context)
+        implements ApiHandler<UnregisterBrokerRequest, UnregisterBrokerResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -20,16 +20,11 @@ import org.apache.kafka.common.requests.UpdateFeaturesRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Handles UpdateFeatures (key 57; KIP-584, KIP-778). */
-final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequest, UpdateFeaturesResponseData> {
+record UpdateFeaturesHandler(BrokerContext context)
+        implements ApiHandler<UpdateFeaturesRequest, UpdateFeaturesResponseData> {
 
     /** The first version whose response has no results per feature, because the update is all or nothing. */
     private static final short WITHOUT_RESULTS = 2;
-
-    private final BrokerContext context;
-
-    UpdateFeaturesHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

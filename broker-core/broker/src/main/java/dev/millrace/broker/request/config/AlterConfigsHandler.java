@@ -22,13 +22,7 @@ import org.apache.kafka.common.requests.AlterConfigsRequest;
 /**
  * Handles AlterConfigs (key 33), for older clients. Configs that the request does not name are reset to their defaults.
  */
-final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest, AlterConfigsResponseData> {
-
-    private final BrokerContext context;
-
-    AlterConfigsHandler(BrokerContext context) {
-        this.context = context;
-    }
+record AlterConfigsHandler(BrokerContext context) implements ApiHandler<AlterConfigsRequest, AlterConfigsResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeConfigs (key 32): returns the configs of topics, brokers, loggers, groups and client metrics, with
  * their sources and synonyms.
  */
-final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsRequest, DescribeConfigsResponseData> {
+record DescribeConfigsHandler(BrokerContext context)
+        implements CheckingHandler<DescribeConfigsRequest, DescribeConfigsResponseData> {
 
     private static final Set<ConfigResource.Type> DESCRIBED = EnumSet.of(
             ConfigResource.Type.TOPIC,
@@ -65,12 +66,6 @@ final class DescribeConfigsHandler implements CheckingHandler<DescribeConfigsReq
 
     /** The limit for the configs and synonyms of a response: those of some 28,000 topics with the default heap. */
     private static final long ENTRIES_MAX = Runtime.getRuntime().maxMemory() / 512;
-
-    private final BrokerContext context;
-
-    DescribeConfigsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

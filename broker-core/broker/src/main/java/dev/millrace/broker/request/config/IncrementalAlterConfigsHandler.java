@@ -22,14 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 
 /** Handles IncrementalAlterConfigs (key 44): sets and deletes configs, and adds and removes items of list configs. */
-final class IncrementalAlterConfigsHandler
+record IncrementalAlterConfigsHandler(BrokerContext context)
         implements ApiHandler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponseData> {
-
-    private final BrokerContext context;
-
-    IncrementalAlterConfigsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

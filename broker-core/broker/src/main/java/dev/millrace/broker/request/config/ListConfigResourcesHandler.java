@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 
 /** Handles ListConfigResources (key 74, KIP-1142): lists the resources that can have configs. */
-final class ListConfigResourcesHandler
+record ListConfigResourcesHandler(BrokerContext context)
         implements ApiHandler<ListConfigResourcesRequest, ListConfigResourcesResponseData> {
 
     private static final Set<Byte> KNOWN_TYPES = Set.of(
@@ -29,12 +29,6 @@ final class ListConfigResourcesHandler
             ConfigResource.Type.BROKER_LOGGER.id(),
             ConfigResource.Type.CLIENT_METRICS.id(),
             ConfigResource.Type.GROUP.id());
-
-    private final BrokerContext context;
-
-    ListConfigResourcesHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

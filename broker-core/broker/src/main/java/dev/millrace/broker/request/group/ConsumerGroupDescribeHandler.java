@@ -20,14 +20,8 @@ import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles ConsumerGroupDescribe (key 69), for groups of the consumer protocol. */
-final class ConsumerGroupDescribeHandler
+record ConsumerGroupDescribeHandler(GroupContext groups)
         implements CheckingHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseData> {
-
-    private final GroupContext groups;
-
-    ConsumerGroupDescribeHandler(GroupContext groups) {
-        this.groups = groups;
-    }
 
     @Override
     public ApiKeys key() {

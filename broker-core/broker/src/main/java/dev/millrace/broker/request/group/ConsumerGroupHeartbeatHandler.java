@@ -14,14 +14,8 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles ConsumerGroupHeartbeat (key 68). */
-final class ConsumerGroupHeartbeatHandler
+record ConsumerGroupHeartbeatHandler(GroupContext groups)
         implements CheckingHandler<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponseData> {
-
-    private final GroupContext groups;
-
-    ConsumerGroupHeartbeatHandler(GroupContext groups) {
-        this.groups = groups;
-    }
 
     @Override
     public ApiKeys key() {

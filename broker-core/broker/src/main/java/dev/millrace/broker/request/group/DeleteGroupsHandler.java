@@ -18,13 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
 
 /** Handles DeleteGroups (key 42). */
-final class DeleteGroupsHandler implements CheckingHandler<DeleteGroupsRequest, DeleteGroupsResponseData> {
-
-    private final GroupContext groups;
-
-    DeleteGroupsHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record DeleteGroupsHandler(GroupContext groups)
+        implements CheckingHandler<DeleteGroupsRequest, DeleteGroupsResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -17,13 +17,8 @@ import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DescribeGroups (key 15), for groups of the classic protocol. */
-final class DescribeGroupsHandler implements CheckingHandler<DescribeGroupsRequest, DescribeGroupsResponseData> {
-
-    private final GroupContext groups;
-
-    DescribeGroupsHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record DescribeGroupsHandler(GroupContext groups)
+        implements CheckingHandler<DescribeGroupsRequest, DescribeGroupsResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -14,13 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 
 /** Handles Heartbeat (key 12). */
-final class HeartbeatHandler implements ApiHandler<HeartbeatRequest, HeartbeatResponseData> {
-
-    private final GroupContext groups;
-
-    HeartbeatHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record HeartbeatHandler(GroupContext groups) implements ApiHandler<HeartbeatRequest, HeartbeatResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -14,13 +14,7 @@ import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.JoinGroupResponse;
 
 /** Handles JoinGroup (key 11). The response is sent when the rebalance completes. */
-final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, JoinGroupResponseData> {
-
-    private final GroupContext groups;
-
-    JoinGroupHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record JoinGroupHandler(GroupContext groups) implements ApiHandler<JoinGroupRequest, JoinGroupResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -14,13 +14,7 @@ import org.apache.kafka.common.requests.LeaveGroupRequest;
 import org.apache.kafka.common.requests.LeaveGroupResponse;
 
 /** Handles LeaveGroup (key 13). Before version 3 a request has one member, whose error is the response. */
-final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest, LeaveGroupResponseData> {
-
-    private final GroupContext groups;
-
-    LeaveGroupHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record LeaveGroupHandler(GroupContext groups) implements ApiHandler<LeaveGroupRequest, LeaveGroupResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -17,13 +17,7 @@ import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles ListGroups (key 16): lists the groups that this broker coordinates. */
-final class ListGroupsHandler implements CheckingHandler<ListGroupsRequest, ListGroupsResponseData> {
-
-    private final GroupContext groups;
-
-    ListGroupsHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record ListGroupsHandler(GroupContext groups) implements CheckingHandler<ListGroupsRequest, ListGroupsResponseData> {
 
     @Override
     public ApiKeys key() {

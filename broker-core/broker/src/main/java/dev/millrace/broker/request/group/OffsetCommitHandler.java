@@ -21,13 +21,8 @@ import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles OffsetCommit (key 8). Offsets of unknown partitions are refused; the others are committed. */
-final class OffsetCommitHandler implements CheckingHandler<OffsetCommitRequest, OffsetCommitResponseData> {
-
-    private final GroupContext groups;
-
-    OffsetCommitHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record OffsetCommitHandler(GroupContext groups)
+        implements CheckingHandler<OffsetCommitRequest, OffsetCommitResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -22,13 +22,8 @@ import org.apache.kafka.common.requests.OffsetDeleteResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles OffsetDelete (key 47). Offsets of unknown partitions are refused; the others are deleted. */
-final class OffsetDeleteHandler implements CheckingHandler<OffsetDeleteRequest, OffsetDeleteResponseData> {
-
-    private final GroupContext groups;
-
-    OffsetDeleteHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record OffsetDeleteHandler(GroupContext groups)
+        implements CheckingHandler<OffsetDeleteRequest, OffsetDeleteResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -30,13 +30,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles OffsetFetch (key 9). From version 8 on a request can name several groups (KIP-709), each with its own
  * coordinator.
  */
-final class OffsetFetchHandler implements CheckingHandler<OffsetFetchRequest, OffsetFetchResponseData> {
-
-    private final GroupContext groups;
-
-    OffsetFetchHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record OffsetFetchHandler(GroupContext groups) implements CheckingHandler<OffsetFetchRequest, OffsetFetchResponseData> {
 
     @Override
     public ApiKeys key() {

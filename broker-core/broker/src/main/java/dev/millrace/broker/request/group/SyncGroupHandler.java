@@ -13,13 +13,7 @@ import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles SyncGroup (key 14). The response is sent when the group leader has sent the assignment. */
-final class SyncGroupHandler implements CheckingHandler<SyncGroupRequest, SyncGroupResponseData> {
-
-    private final GroupContext groups;
-
-    SyncGroupHandler(GroupContext groups) {
-        this.groups = groups;
-    }
+record SyncGroupHandler(GroupContext groups) implements CheckingHandler<SyncGroupRequest, SyncGroupResponseData> {
 
     @Override
     public ApiKeys key() {

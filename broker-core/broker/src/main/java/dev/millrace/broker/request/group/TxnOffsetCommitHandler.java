@@ -26,18 +26,11 @@ import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles TxnOffsetCommit (key 28). Offsets of unknown partitions are refused; the others are committed. */
-final class TxnOffsetCommitHandler implements CheckingHandler<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> {
+record TxnOffsetCommitHandler(GroupContext groups, TxnOffsetCommitVerifier offsetCommitVerifier)
+        implements CheckingHandler<TxnOffsetCommitRequest, TxnOffsetCommitResponseData> {
 
     /** Older producers may crash on COORDINATOR_LOAD_IN_PROGRESS (KAFKA-7296). */
     private static final short KNOWS_LOADING = 2;
-
-    private final GroupContext groups;
-    private final TxnOffsetCommitVerifier offsetCommitVerifier;
-
-    TxnOffsetCommitHandler(GroupContext groups, TxnOffsetCommitVerifier offsetCommitVerifier) {
-        this.groups = groups;
-        this.offsetCommitVerifier = offsetCommitVerifier;
-    }
 
     @Override
     public ApiKeys key() {

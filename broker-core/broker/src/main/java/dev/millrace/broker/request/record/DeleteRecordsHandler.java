@@ -28,13 +28,8 @@ import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DeleteRecords (key 21): moves the log start offset of partitions forward. */
-final class DeleteRecordsHandler implements CheckingHandler<DeleteRecordsRequest, DeleteRecordsResponseData> {
-
-    private final BrokerContext context;
-
-    DeleteRecordsHandler(BrokerContext context) {
-        this.context = context;
-    }
+record DeleteRecordsHandler(BrokerContext context)
+        implements CheckingHandler<DeleteRecordsRequest, DeleteRecordsResponseData> {
 
     @Override
     public ApiKeys key() {

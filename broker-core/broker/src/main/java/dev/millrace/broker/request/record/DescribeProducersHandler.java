@@ -28,14 +28,8 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles DescribeProducers (key 61, KIP-664): lists the active producers of partitions, and where their open
  * transactions start.
  */
-final class DescribeProducersHandler
+record DescribeProducersHandler(BrokerContext context)
         implements CheckingHandler<DescribeProducersRequest, DescribeProducersResponseData> {
-
-    private final BrokerContext context;
-
-    DescribeProducersHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

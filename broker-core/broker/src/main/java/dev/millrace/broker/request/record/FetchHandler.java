@@ -36,17 +36,10 @@ import org.jspecify.annotations.Nullable;
  * less than the client's minimum, it waits on the loops of the partitions. In a fetch session (KIP-227) it reads all
  * partitions of the session and returns those that changed.
  */
-final class FetchHandler implements CheckingHandler<FetchRequest, FetchResponseData> {
+record FetchHandler(BrokerContext context, FetchSessions sessions)
+        implements CheckingHandler<FetchRequest, FetchResponseData> {
 
     private static final int TOPIC_ID_VERSION_MIN = 13;
-
-    private final BrokerContext context;
-    private final FetchSessions sessions;
-
-    FetchHandler(BrokerContext context, FetchSessions sessions) {
-        this.context = context;
-        this.sessions = sessions;
-    }
 
     @Override
     public ApiKeys key() {

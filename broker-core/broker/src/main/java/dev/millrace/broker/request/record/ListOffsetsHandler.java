@@ -34,18 +34,13 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles ListOffsets (key 2). Looks up the first and last offsets on the calling thread, and searches by timestamp on
  * the disk pool.
  */
-final class ListOffsetsHandler implements CheckingHandler<ListOffsetsRequest, ListOffsetsResponseData> {
+record ListOffsetsHandler(BrokerContext context)
+        implements CheckingHandler<ListOffsetsRequest, ListOffsetsResponseData> {
 
     private static final TimestampOffset NOTHING = new TimestampOffset(-1, -1, Partition.NO_EPOCH);
 
     private static final int LEADER_EPOCH_VERSION_MIN = 4;
     private static final int NOT_AVAILABLE_VERSION_MIN = 5;
-
-    private final BrokerContext context;
-
-    ListOffsetsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

@@ -22,14 +22,8 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles OffsetForLeaderEpoch (key 23): returns the end offset of a leader epoch, with which clients detect log
  * truncation.
  */
-final class OffsetForLeaderEpochHandler
+record OffsetForLeaderEpochHandler(BrokerContext context)
         implements CheckingHandler<OffsetsForLeaderEpochRequest, OffsetForLeaderEpochResponseData> {
-
-    private final BrokerContext context;
-
-    OffsetForLeaderEpochHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

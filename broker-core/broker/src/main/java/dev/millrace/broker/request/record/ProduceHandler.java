@@ -58,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  * Handles Produce (key 0): appends each partition's batches on the partition's loop, and answers when all partitions
  * are done.
  */
-final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceResponseData> {
+record ProduceHandler(BrokerContext context, TransactionVerifier verifier)
+        implements CheckingHandler<ProduceRequest, ProduceResponseData> {
 
     /** The only client id that Kafka allows to write to internal topics. */
     private static final String ADMIN_CLIENT_ID = "__admin_client";
@@ -77,14 +78,6 @@ final class ProduceHandler implements CheckingHandler<ProduceRequest, ProduceRes
 
     /** The limit for further expansion in one request. Later batches get an error that producers retry. */
     private static final long EXCESS_BYTES_MAX = 128 << 20;
-
-    private final BrokerContext context;
-    private final TransactionVerifier verifier;
-
-    ProduceHandler(BrokerContext context, TransactionVerifier verifier) {
-        this.context = context;
-        this.verifier = verifier;
-    }
 
     @Override
     public ApiKeys key() {

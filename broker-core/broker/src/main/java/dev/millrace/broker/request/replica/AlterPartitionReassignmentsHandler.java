@@ -30,14 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Handles AlterPartitionReassignments (key 45). In a single-node cluster, the only valid target is the broker that
  * already has the partition, so valid requests succeed at once.
  */
-final class AlterPartitionReassignmentsHandler
+record AlterPartitionReassignmentsHandler(BrokerContext context)
         implements ApiHandler<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponseData> {
-
-    private final BrokerContext context;
-
-    AlterPartitionReassignmentsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

@@ -31,14 +31,8 @@ import org.apache.kafka.common.requests.AlterReplicaLogDirsRequest;
  * Handles AlterReplicaLogDirs (key 34, KIP-113): moves partitions to another log directory of this broker, or chooses
  * the directory of a partition before it is created.
  */
-final class AlterReplicaLogDirsHandler
+record AlterReplicaLogDirsHandler(BrokerContext context)
         implements ApiHandler<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponseData> {
-
-    private final BrokerContext context;
-
-    AlterReplicaLogDirsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

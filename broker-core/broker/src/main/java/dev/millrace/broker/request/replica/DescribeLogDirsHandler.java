@@ -29,13 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeLogDirs (key 35): returns the log directories, with the sizes of their partitions, their free space
  * and whether they are cordoned.
  */
-final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest, DescribeLogDirsResponseData> {
-
-    private final BrokerContext context;
-
-    DescribeLogDirsHandler(BrokerContext context) {
-        this.context = context;
-    }
+record DescribeLogDirsHandler(BrokerContext context)
+        implements ApiHandler<DescribeLogDirsRequest, DescribeLogDirsResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -20,13 +20,7 @@ import org.apache.kafka.common.requests.ElectLeadersRequest;
  * Handles ElectLeaders (key 43). In a single-node cluster every partition is led by its preferred and only replica, so
  * the result is always ELECTION_NOT_NEEDED. A request for all partitions omits such partitions.
  */
-final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest, ElectLeadersResponseData> {
-
-    private final BrokerContext context;
-
-    ElectLeadersHandler(BrokerContext context) {
-        this.context = context;
-    }
+record ElectLeadersHandler(BrokerContext context) implements ApiHandler<ElectLeadersRequest, ElectLeadersResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -22,13 +22,8 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 
 /** Handles AlterClientQuotas (key 49): sets and removes the quotas of users, client ids and IP addresses. */
-final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponseData> {
-
-    private final BrokerContext context;
-
-    AlterClientQuotasHandler(BrokerContext context) {
-        this.context = context;
-    }
+record AlterClientQuotasHandler(BrokerContext context)
+        implements ApiHandler<AlterClientQuotasRequest, AlterClientQuotasResponseData> {
 
     @Override
     public ApiKeys key() {

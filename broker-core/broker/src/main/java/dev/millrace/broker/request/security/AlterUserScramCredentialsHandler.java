@@ -33,16 +33,10 @@ import org.jspecify.annotations.Nullable;
  * Handles AlterUserScramCredentials (key 51). Stores only keys derived from the salted password, with which an attacker
  * can't log in (RFC 5802).
  */
-final class AlterUserScramCredentialsHandler
+record AlterUserScramCredentialsHandler(BrokerContext context)
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseData> {
 
     private static final int ITERATIONS_MAX = 16_384;
-
-    private final BrokerContext context;
-
-    AlterUserScramCredentialsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

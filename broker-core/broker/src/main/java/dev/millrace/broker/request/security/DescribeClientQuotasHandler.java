@@ -23,18 +23,12 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.DescribeClientQuotasRequest;
 
 /** Handles DescribeClientQuotas (key 48): returns the quotas of the entities that match the filter. */
-final class DescribeClientQuotasHandler
+record DescribeClientQuotasHandler(BrokerContext context)
         implements ApiHandler<DescribeClientQuotasRequest, DescribeClientQuotasResponseData> {
 
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
     private static final byte ANY = 2;
-
-    private final BrokerContext context;
-
-    DescribeClientQuotasHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

@@ -22,19 +22,13 @@ import org.apache.kafka.common.requests.DescribeUserScramCredentialsRequest;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 
 /** Handles DescribeUserScramCredentials (key 50): returns the SCRAM mechanisms and iteration counts of users. */
-final class DescribeUserScramCredentialsHandler
+record DescribeUserScramCredentialsHandler(BrokerContext context)
         implements ApiHandler<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponseData> {
 
     // Apache Kafka's words, which its tests compare.
     private static final String UNKNOWN_USER = "Attempt to describe a user credential that does not exist: ";
     private static final String DUPLICATE_USER =
             "Cannot describe SCRAM credentials for the same user twice in a single request: ";
-
-    private final BrokerContext context;
-
-    DescribeUserScramCredentialsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

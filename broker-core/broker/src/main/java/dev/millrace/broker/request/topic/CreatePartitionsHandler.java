@@ -21,16 +21,11 @@ import org.apache.kafka.common.requests.CreatePartitionsRequest;
 import org.apache.kafka.common.requests.CreatePartitionsResponse;
 
 /** Handles CreatePartitions (key 37). The response is sent when the new partitions accept records. */
-final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponseData> {
+record CreatePartitionsHandler(BrokerContext context)
+        implements ApiHandler<CreatePartitionsRequest, CreatePartitionsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 3;
-
-    private final BrokerContext context;
-
-    CreatePartitionsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

@@ -29,16 +29,10 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Handles CreateTopics (key 19). The response is sent when the new partitions accept records. */
-final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponseData> {
+record CreateTopicsHandler(BrokerContext context) implements ApiHandler<CreateTopicsRequest, CreateTopicsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 6;
-
-    private final BrokerContext context;
-
-    CreateTopicsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

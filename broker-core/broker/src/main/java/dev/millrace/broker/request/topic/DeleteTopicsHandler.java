@@ -23,16 +23,10 @@ import org.apache.kafka.common.requests.DeleteTopicsResponse;
  * Handles DeleteTopics (key 20). The response is sent when the partitions are closed and their directories renamed; the
  * files are deleted later.
  */
-final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest, DeleteTopicsResponseData> {
+record DeleteTopicsHandler(BrokerContext context) implements ApiHandler<DeleteTopicsRequest, DeleteTopicsResponseData> {
 
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
     private static final short STRICT_QUOTA_VERSION_MIN = 5;
-
-    private final BrokerContext context;
-
-    DeleteTopicsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

@@ -27,17 +27,11 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles DescribeTopicPartitions (key 75, KIP-966): describes topics in alphabetical order, with a limited number of
  * partitions per response.
  */
-final class DescribeTopicPartitionsHandler
+record DescribeTopicPartitionsHandler(BrokerContext context)
         implements CheckingHandler<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseData> {
 
     /** max.request.partition.size.limit */
     private static final int PARTITIONS_MAX = 2000;
-
-    private final BrokerContext context;
-
-    DescribeTopicPartitionsHandler(BrokerContext context) {
-        this.context = context;
-    }
 
     @Override
     public ApiKeys key() {

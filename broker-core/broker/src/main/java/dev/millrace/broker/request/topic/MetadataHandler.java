@@ -38,17 +38,10 @@ import org.apache.kafka.common.resource.ResourceType;
  * Handles Metadata (key 3): returns the brokers, and the partitions with their leaders. Creates missing topics if both
  * the client and the configs allow it.
  */
-final class MetadataHandler implements CheckingHandler<MetadataRequest, MetadataResponseData> {
+record MetadataHandler(BrokerContext context, AutoTopicCreation creation)
+        implements CheckingHandler<MetadataRequest, MetadataResponseData> {
 
     private static final int REFUSED_TOPICS_MAX = 1_000;
-
-    private final BrokerContext context;
-    private final AutoTopicCreation creation;
-
-    MetadataHandler(BrokerContext context, AutoTopicCreation creation) {
-        this.context = context;
-        this.creation = creation;
-    }
 
     @Override
     public ApiKeys key() {

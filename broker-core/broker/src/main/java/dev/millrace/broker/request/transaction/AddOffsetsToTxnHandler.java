@@ -22,16 +22,11 @@ import org.apache.kafka.common.requests.AddOffsetsToTxnRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles AddOffsetsToTxn (key 25): adds the partition with a group's offsets to the transaction. */
-final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseData> {
+record AddOffsetsToTxnHandler(TransactionContext transactions)
+        implements ApiHandler<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseData> {
 
     private static final int KNOWS_FENCED = 2;
     private static final String OFFSETS_TOPIC = Topic.GROUP_METADATA_TOPIC_NAME;
-
-    private final TransactionContext transactions;
-
-    AddOffsetsToTxnHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

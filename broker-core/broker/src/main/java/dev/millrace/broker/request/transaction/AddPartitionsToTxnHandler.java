@@ -35,7 +35,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * brokers send several, some of them for verification only (KIP-890). If one partition of a transaction does not exist
  * or is refused, none is added.
  */
-final class AddPartitionsToTxnHandler
+record AddPartitionsToTxnHandler(TransactionContext transactions)
         implements CheckingHandler<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseData> {
 
     private static final int KNOWS_FENCED = 2;
@@ -43,12 +43,6 @@ final class AddPartitionsToTxnHandler
 
     /** The version that brokers use for producers of transaction.version 2 (KIP-890). */
     private static final short EPOCH_BUMP = 5;
-
-    private final TransactionContext transactions;
-
-    AddPartitionsToTxnHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

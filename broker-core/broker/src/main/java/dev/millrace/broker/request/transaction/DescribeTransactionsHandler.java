@@ -18,14 +18,8 @@ import org.apache.kafka.common.requests.DescribeTransactionsRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles DescribeTransactions (key 65). */
-final class DescribeTransactionsHandler
+record DescribeTransactionsHandler(TransactionContext transactions)
         implements CheckingHandler<DescribeTransactionsRequest, DescribeTransactionsResponseData> {
-
-    private final TransactionContext transactions;
-
-    DescribeTransactionsHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

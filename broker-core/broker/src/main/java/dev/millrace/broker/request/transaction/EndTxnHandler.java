@@ -15,18 +15,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.EndTxnRequest;
 
 /** Handles EndTxn (key 26): commits or aborts a transaction. */
-final class EndTxnHandler implements ApiHandler<EndTxnRequest, EndTxnResponseData> {
+record EndTxnHandler(TransactionContext transactions) implements ApiHandler<EndTxnRequest, EndTxnResponseData> {
 
     private static final int KNOWS_FENCED = 2;
 
     /** The request version of transaction.version 2, which raises the epoch with every transaction (KIP-890). */
     private static final int RAISES_EPOCH = 5;
-
-    private final TransactionContext transactions;
-
-    EndTxnHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

@@ -20,15 +20,10 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Handles InitProducerId (key 22). Any broker can answer an idempotent producer, which has no transactional id. */
-final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest, InitProducerIdResponseData> {
+record InitProducerIdHandler(TransactionContext transactions)
+        implements ApiHandler<InitProducerIdRequest, InitProducerIdResponseData> {
 
     private static final int KNOWS_FENCED = 4;
-
-    private final TransactionContext transactions;
-
-    InitProducerIdHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

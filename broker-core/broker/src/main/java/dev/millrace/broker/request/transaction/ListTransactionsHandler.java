@@ -26,13 +26,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Handles ListTransactions (key 66): lists the transactions that this broker coordinates. */
-final class ListTransactionsHandler implements CheckingHandler<ListTransactionsRequest, ListTransactionsResponseData> {
-
-    private final TransactionContext transactions;
-
-    ListTransactionsHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
+record ListTransactionsHandler(TransactionContext transactions)
+        implements CheckingHandler<ListTransactionsRequest, ListTransactionsResponseData> {
 
     @Override
     public ApiKeys key() {

@@ -25,17 +25,12 @@ import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
  * Handles WriteTxnMarkers (key 27): writes transaction markers to partitions of this broker. Requests come from
  * coordinators on other brokers, and from operators who abort a hanging transaction.
  */
-final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> {
+record WriteTxnMarkersHandler(TransactionContext transactions)
+        implements ApiHandler<WriteTxnMarkersRequest, WriteTxnMarkersResponseData> {
 
     /** A hash map takes quadratic time for partitions with equal hash codes, and the decoder lets those pass here. */
     private static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
-
-    private final TransactionContext transactions;
-
-    WriteTxnMarkersHandler(TransactionContext transactions) {
-        this.transactions = transactions;
-    }
 
     @Override
     public ApiKeys key() {

@@ -15,33 +15,18 @@ import org.apache.kafka.common.protocol.Errors;
  * Decides how a transaction ends. The outcome is final once it is in the log. Then the client gets its answer, and
  * every partition of the transaction gets a marker.
  */
-final class EndTransactionRules {
+record EndTransactionRules(
+        Transactions transactions, DelayedCommands delayedCommands, int coordinatorEpoch, IntSupplier finalizedLevel) {
 
     /** The delay before a marker is sent again to a partition that could not take it. */
     static final long MARKER_RETRY_MS = 200;
-
-    private final Transactions transactions;
-    private final DelayedCommands delayedCommands;
-    private final int coordinatorEpoch;
-    private final IntSupplier transactionVersion;
-
-    EndTransactionRules(
-            Transactions transactions,
-            DelayedCommands delayedCommands,
-            int coordinatorEpoch,
-            IntSupplier transactionVersion) {
-        this.transactions = transactions;
-        this.delayedCommands = delayedCommands;
-        this.coordinatorEpoch = coordinatorEpoch;
-        this.transactionVersion = transactionVersion;
-    }
 
     /**
      * Returns the cluster's level of {@code transaction.version}, which applies when the coordinator itself ends a
      * transaction.
      */
     short transactionVersion() {
-        return (short) transactionVersion.getAsInt();
+        return (short) finalizedLevel.getAsInt();
     }
 
     Decision<TransactionEvent> decide(EndTransaction command, long nowMs) {

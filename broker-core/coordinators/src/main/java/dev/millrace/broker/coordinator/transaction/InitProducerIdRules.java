@@ -9,23 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Decides {@link InitProducerId}. A new producer is always accepted and fences the former one. A producer that sends
  * its id and epoch may continue unless it was fenced (KIP-360).
  */
-final class InitProducerIdRules {
-
-    private final Transactions transactions;
-    private final EndTransactionRules endTransaction;
-    private final DelayedCommands delayedCommands;
-    private final TransactionConfig config;
-
-    InitProducerIdRules(
-            Transactions transactions,
-            EndTransactionRules endTransaction,
-            DelayedCommands delayedCommands,
-            TransactionConfig config) {
-        this.transactions = transactions;
-        this.endTransaction = endTransaction;
-        this.delayedCommands = delayedCommands;
-        this.config = config;
-    }
+record InitProducerIdRules(
+        Transactions transactions,
+        EndTransactionRules endTransaction,
+        DelayedCommands delayedCommands,
+        TransactionConfig config) {
 
     Decision<TransactionEvent> decide(InitProducerId command, long nowMs) {
         if (command.transactionalId().isEmpty()) {

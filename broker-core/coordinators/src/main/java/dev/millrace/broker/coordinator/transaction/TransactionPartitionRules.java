@@ -8,15 +8,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides which partitions belong to a transaction. These get a marker at its end. */
-final class TransactionPartitionRules {
-
-    private final Transactions transactions;
-    private final DelayedCommands delayedCommands;
-
-    TransactionPartitionRules(Transactions transactions, DelayedCommands delayedCommands) {
-        this.transactions = transactions;
-        this.delayedCommands = delayedCommands;
-    }
+record TransactionPartitionRules(Transactions transactions, DelayedCommands delayedCommands) {
 
     Decision<TransactionEvent> decide(AddPartitions command, long nowMs) {
         Errors error = ProducerChecks.check(command.transactionalId(), command.producer(), transactions);

@@ -10,13 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Answers queries about transactions. */
-final class TransactionQueryRules {
-
-    private final Transactions transactions;
-
-    TransactionQueryRules(Transactions transactions) {
-        this.transactions = transactions;
-    }
+record TransactionQueryRules(Transactions transactions) {
 
     Decision<TransactionEvent> decide(DescribeTransaction query) {
         String transactionalId = query.transactionalId();

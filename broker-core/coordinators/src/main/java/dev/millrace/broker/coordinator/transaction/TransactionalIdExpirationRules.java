@@ -6,18 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Deletes transactional ids that have not been in use for {@code transactional.id.expiration.ms}. */
-final class TransactionalIdExpirationRules {
+record TransactionalIdExpirationRules(Transactions transactions, TransactionConfig config) {
 
     /** The limit for one decision. The next decision follows in the next turn of the loop. */
     static final int EXPIRED_MAX = 500;
-
-    private final Transactions transactions;
-    private final TransactionConfig config;
-
-    TransactionalIdExpirationRules(Transactions transactions, TransactionConfig config) {
-        this.transactions = transactions;
-        this.config = config;
-    }
 
     Decision<TransactionEvent> decide(ExpireTransactionalIds timer, long nowMs) {
         List<String> expired = new ArrayList<>();

@@ -6,15 +6,7 @@ import dev.millrace.broker.coordinator.group.Groups;
 import dev.millrace.broker.statemachine.Decision;
 
 /** Decides the timers of classic groups. A timer that is out of date decides nothing. */
-final class ClassicGroupTimerRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    ClassicGroupTimerRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record ClassicGroupTimerRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(ExpireJoin timer, long nowMs) {
         ClassicGroupDecision draft = draft(timer.groupId(), nowMs);

@@ -8,13 +8,7 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup
 import org.apache.kafka.common.protocol.Errors;
 
 /** Answers {@link DescribeGroups}. */
-final class DescribeGroupsRules {
-
-    private final Groups groups;
-
-    DescribeGroupsRules(Groups groups) {
-        this.groups = groups;
-    }
+record DescribeGroupsRules(Groups groups) {
 
     Decision<GroupEvent> decide(DescribeGroups command) {
         return Decision.answer(

@@ -9,15 +9,7 @@ import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides {@link Heartbeat}: extends the member's session. */
-final class HeartbeatRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    HeartbeatRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record HeartbeatRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(Heartbeat command, long nowMs) {
         HeartbeatRequestData request = command.request();

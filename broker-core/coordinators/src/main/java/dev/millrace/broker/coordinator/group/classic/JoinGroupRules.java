@@ -14,15 +14,7 @@ import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link JoinGroup}: admits the client and starts a rebalance where the group needs one. */
-final class JoinGroupRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    JoinGroupRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record JoinGroupRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(JoinGroup command, long nowMs) {
         JoinGroupRequestData request = command.request();

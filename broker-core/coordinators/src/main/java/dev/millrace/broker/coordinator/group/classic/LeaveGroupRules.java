@@ -13,15 +13,7 @@ import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides {@link LeaveGroup}: removes the members and starts a rebalance. */
-final class LeaveGroupRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    LeaveGroupRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record LeaveGroupRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(LeaveGroup command, long nowMs) {
         LeaveGroupRequestData request = command.request();

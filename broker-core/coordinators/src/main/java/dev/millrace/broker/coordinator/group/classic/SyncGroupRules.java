@@ -15,15 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link SyncGroup}: members wait for the leader's assignments, which complete the rebalance. */
-final class SyncGroupRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    SyncGroupRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record SyncGroupRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(SyncGroup command, long nowMs) {
         SyncGroupRequestData request = command.request();

@@ -45,17 +45,8 @@ import org.jspecify.annotations.Nullable;
  * leader. A member moves one step towards its target each time it rejoins, and is asked to rejoin when there is a step
  * to take.
  */
-final class ClassicMemberRules implements ClassicRequestRules {
-
-    private final ConsumerGroupDecision draft;
-    private final ClusterTopics topics;
-    private final GroupConfig config;
-
-    ClassicMemberRules(ConsumerGroupDecision draft, ClusterTopics topics, GroupConfig config) {
-        this.draft = draft;
-        this.topics = topics;
-        this.config = config;
-    }
+record ClassicMemberRules(ConsumerGroupDecision draft, ClusterTopics topics, GroupConfig config)
+        implements ClassicRequestRules {
 
     @Override
     public Decision<GroupEvent> join(JoinGroup command) {

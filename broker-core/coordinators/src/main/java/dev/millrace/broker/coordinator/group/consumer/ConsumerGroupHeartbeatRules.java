@@ -34,15 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Decides {@link ConsumerGroupHeartbeat}: updates the member's subscription, computes a new target assignment when one
  * is due, and moves the member one step towards its target.
  */
-final class ConsumerGroupHeartbeatRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    ConsumerGroupHeartbeatRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record ConsumerGroupHeartbeatRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(ConsumerGroupHeartbeat command, long nowMs) {
         try {

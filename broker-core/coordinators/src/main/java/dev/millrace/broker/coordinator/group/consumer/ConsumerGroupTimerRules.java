@@ -11,15 +11,7 @@ import java.util.function.BiPredicate;
  * Decides the timers of consumer groups. Each removes a member that was too slow; a timer that is out of date does
  * nothing.
  */
-final class ConsumerGroupTimerRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    ConsumerGroupTimerRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record ConsumerGroupTimerRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(ExpireConsumerSession timer, long nowMs) {
         return remove(timer.groupId(), timer.memberId(), nowMs, (group, member) -> true, "the session expired");

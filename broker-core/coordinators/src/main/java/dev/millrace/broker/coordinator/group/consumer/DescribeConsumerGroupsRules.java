@@ -17,20 +17,12 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPa
 import org.apache.kafka.common.protocol.Errors;
 
 /** Answers {@link DescribeConsumerGroups}. */
-final class DescribeConsumerGroupsRules {
+record DescribeConsumerGroupsRules(Groups groups, GroupConfig config) {
 
     /** Kafka's {@code MemberType}, in answers from version 1 on (KIP-1099). */
     private static final byte CLASSIC_MEMBER = 0;
 
     private static final byte CONSUMER_MEMBER = 1;
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    DescribeConsumerGroupsRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
 
     Decision<GroupEvent> decide(DescribeConsumerGroups command) {
         return Decision.answer(

@@ -12,13 +12,7 @@ import org.apache.kafka.common.errors.InvalidRegularExpression;
  * Decides {@link TopicsChanged}: groups that read the topics look them up again at their next heartbeat. Only that
  * heartbeat adds a topic to the matches of a regular expression, because this needs the rights of a member.
  */
-final class TopicsChangedRules {
-
-    private final Groups groups;
-
-    TopicsChangedRules(Groups groups) {
-        this.groups = groups;
-    }
+record TopicsChangedRules(Groups groups) {
 
     Decision<GroupEvent> decide(TopicsChanged command) {
         Decision.Builder<GroupEvent> decision = Decision.builder();

@@ -17,15 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 
 /** Decides {@link CommitOffsets}. The group decides whether the client may commit. */
-final class CommitOffsetsRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    CommitOffsetsRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record CommitOffsetsRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(CommitOffsets command, long nowMs) {
         OffsetCommitRequestData request = command.request();

@@ -21,15 +21,7 @@ import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
  * Decides {@link CommitTransactionalOffsets}. The member's generation fences producers that act for former members
  * (KIP-447). The partition checks that the transaction is open, when the records are appended.
  */
-final class CommitTransactionalOffsetsRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    CommitTransactionalOffsetsRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record CommitTransactionalOffsetsRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(CommitTransactionalOffsets command, long nowMs) {
         TxnOffsetCommitRequestData request = command.request();

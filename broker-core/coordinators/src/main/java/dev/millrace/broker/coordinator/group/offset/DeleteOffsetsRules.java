@@ -15,13 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides {@link DeleteOffsets}. Refuses topics that members are subscribed to. */
-final class DeleteOffsetsRules {
-
-    private final Groups groups;
-
-    DeleteOffsetsRules(Groups groups) {
-        this.groups = groups;
-    }
+record DeleteOffsetsRules(Groups groups) {
 
     Decision<GroupEvent> decide(DeleteOffsets command) {
         OffsetDeleteRequestData request = command.request();

@@ -13,15 +13,7 @@ import org.apache.kafka.common.TopicPartition;
  * Decides {@link ExpireOffsets}: removes offsets that were not in use for {@code offsets.retention.minutes}, and groups
  * that have neither offsets nor members (KIP-211).
  */
-final class ExpireOffsetsRules {
-
-    private final Groups groups;
-    private final GroupConfig config;
-
-    ExpireOffsetsRules(Groups groups, GroupConfig config) {
-        this.groups = groups;
-        this.config = config;
-    }
+record ExpireOffsetsRules(Groups groups, GroupConfig config) {
 
     Decision<GroupEvent> decide(ExpireOffsets timer, long nowMs) {
         Decision.Builder<GroupEvent> decision = Decision.builder();

@@ -20,13 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@link FetchOffsets}. */
-final class FetchOffsetsRules {
-
-    private final Groups groups;
-
-    FetchOffsetsRules(Groups groups) {
-        this.groups = groups;
-    }
+record FetchOffsetsRules(Groups groups) {
 
     Decision<GroupEvent> decide(FetchOffsets command) {
         OffsetFetchRequestGroup request = command.request();

@@ -10,13 +10,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /** Decides {@link RemoveDeletedTopics}. The offsets of a new topic with the same name stay. */
-final class RemoveDeletedTopicsRules {
-
-    private final Groups groups;
-
-    RemoveDeletedTopicsRules(Groups groups) {
-        this.groups = groups;
-    }
+record RemoveDeletedTopicsRules(Groups groups) {
 
     Decision<GroupEvent> decide(RemoveDeletedTopics command) {
         Map<String, Set<TopicPartition>> removed = new HashMap<>();

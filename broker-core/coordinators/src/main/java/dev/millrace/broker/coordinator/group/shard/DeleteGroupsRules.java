@@ -10,13 +10,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides {@link DeleteGroups}. */
-final class DeleteGroupsRules {
-
-    private final Groups groups;
-
-    DeleteGroupsRules(Groups groups) {
-        this.groups = groups;
-    }
+record DeleteGroupsRules(Groups groups) {
 
     Decision<GroupEvent> decide(DeleteGroups command) {
         Decision.Builder<GroupEvent> decision = Decision.builder();

@@ -11,13 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 
 /** Answers {@link ListGroups}. */
-final class ListGroupsRules {
-
-    private final Groups groups;
-
-    ListGroupsRules(Groups groups) {
-        this.groups = groups;
-    }
+record ListGroupsRules(Groups groups) {
 
     Decision<GroupEvent> decide(ListGroups command) {
         Set<String> states = lowerCase(command.states());

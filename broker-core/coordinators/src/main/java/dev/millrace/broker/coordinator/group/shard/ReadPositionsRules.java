@@ -10,13 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Answers {@link ReadPositions}. */
-final class ReadPositionsRules {
-
-    private final Groups groups;
-
-    ReadPositionsRules(Groups groups) {
-        this.groups = groups;
-    }
+record ReadPositionsRules(Groups groups) {
 
     Decision<GroupEvent> decide(ReadPositions command) {
         return Decision.answer(
