@@ -3,11 +3,11 @@ package dev.millrace.streams.disk;
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Checkpoint;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
 import dev.millrace.streams.state.table.MemoryStorage;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableStorage;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -133,7 +133,7 @@ public final class DiskStorage implements TableStorage {
     }
 
     @Override
-    public synchronized void write(List<Row> changes, byte[] floor, Checkpoint next) {
+    public synchronized void write(List<ByteRow> changes, byte[] floor, Checkpoint next) {
         requireOpen();
         try {
             Files.createDirectories(folder);
@@ -156,7 +156,8 @@ public final class DiskStorage implements TableStorage {
         }
     }
 
-    private void writeSmall(MemoryStorage small, List<Row> changes, byte[] floor, Checkpoint next) throws IOException {
+    private void writeSmall(MemoryStorage small, List<ByteRow> changes, byte[] floor, Checkpoint next)
+            throws IOException {
         if (MemoryStorage.packedBytes(changes, SNAPSHOT_BYTES_MAX) > SNAPSHOT_BYTES_MAX) {
             moveToRocks(small);
             rows.write(changes, floor, next);
@@ -172,9 +173,9 @@ public final class DiskStorage implements TableStorage {
     }
 
     private void moveToRocks(MemoryStorage small) throws IOException {
-        var all = new ArrayList<Row>();
+        var all = new ArrayList<ByteRow>();
         try (Cursor cursor = small.scan(KeyRange.ALL, true)) {
-            for (Row row = cursor.next(); row != null; row = cursor.next()) {
+            for (ByteRow row = cursor.next(); row != null; row = cursor.next()) {
                 all.add(row);
             }
         }
@@ -281,7 +282,7 @@ public final class DiskStorage implements TableStorage {
         }
 
         @Override
-        public @Nullable Row next() {
+        public @Nullable ByteRow next() {
             synchronized (DiskStorage.this) {
                 requireOpen();
                 try {

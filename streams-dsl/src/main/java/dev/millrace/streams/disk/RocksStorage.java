@@ -1,9 +1,9 @@
 package dev.millrace.streams.disk;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Checkpoint;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -149,7 +149,7 @@ final class RocksStorage implements TableStorage {
     }
 
     @Override
-    public void write(List<Row> changes, byte[] floor, Checkpoint checkpoint) {
+    public void write(List<ByteRow> changes, byte[] floor, Checkpoint checkpoint) {
         try (var batch = new WriteBatch()) {
             Options fileOptions = metadata.choose();
             if (scanned && !keepsFewRuns) {
@@ -199,11 +199,11 @@ final class RocksStorage implements TableStorage {
     }
 
     /** Writes a sorted file, which takes half the time of the way through the write buffer but waits for the disk. */
-    private void ingest(List<Row> changes, Checkpoint checkpoint, Options fileOptions)
+    private void ingest(List<ByteRow> changes, Checkpoint checkpoint, Options fileOptions)
             throws RocksDBException, IOException {
         try (var file = new SortedFile(incoming, fileOptions)) {
             file.add(CHECKPOINT_KEY, checkpoint.toBytes());
-            for (Row row : changes) {
+            for (ByteRow row : changes) {
                 file.add(rowKey(row.key()), row.value());
             }
             file.finish();
@@ -213,9 +213,9 @@ final class RocksStorage implements TableStorage {
         }
     }
 
-    private static void add(List<Row> changes, Checkpoint checkpoint, WriteBatch batch) throws RocksDBException {
+    private static void add(List<ByteRow> changes, Checkpoint checkpoint, WriteBatch batch) throws RocksDBException {
         batch.put(CHECKPOINT_KEY, checkpoint.toBytes());
-        for (Row row : changes) {
+        for (ByteRow row : changes) {
             if (row.value() == null) {
                 batch.delete(rowKey(row.key()));
             } else {
@@ -267,7 +267,7 @@ final class RocksStorage implements TableStorage {
         }
 
         @Override
-        public @Nullable Row next() {
+        public @Nullable ByteRow next() {
             if (!iterator.isOwningHandle()) {
                 return null;
             }
@@ -282,7 +282,7 @@ final class RocksStorage implements TableStorage {
                 return null;
             }
             byte[] key = iterator.key();
-            var row = new Row(Arrays.copyOfRange(key, 1, key.length), iterator.value());
+            var row = new ByteRow(Arrays.copyOfRange(key, 1, key.length), iterator.value());
             if (forward) {
                 iterator.next();
             } else {

@@ -8,10 +8,10 @@ import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.state.ReadOnlyKeyValueStore;
 import dev.millrace.streams.state.SizedBytes;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ public final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Obje
     }
 
     /** Returns whether a row that an earlier program has stored would get the same key again. Throws the failures of its serde and function. */
-    public boolean keepsKey(Row row) {
+    public boolean keepsKey(ByteRow row) {
         if (keyOfValue == null) {
             return true;
         }
@@ -100,7 +100,7 @@ public final class GlobalRows implements TableLookup, ReadOnlyKeyValueStore<Obje
     public List<KeyValue<Object, Object>> all() {
         var all = new ArrayList<KeyValue<Object, Object>>();
         try (Cursor cursor = rows.scan(KeyRange.ALL, true)) {
-            for (Row row = cursor.next(); row != null; row = cursor.next()) {
+            for (ByteRow row = cursor.next(); row != null; row = cursor.next()) {
                 Object key = keyDeserializer.deserialize(topic, row.key().clone());
                 all.add(KeyValue.pair(key, read(requireNonNull(row.value())).value()));
             }

@@ -2,12 +2,12 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.disk.DiskStorage;
 import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ChangelogExtent;
 import dev.millrace.streams.state.table.Checkpoint;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.GlobalStore;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -42,17 +42,17 @@ final class LocalGlobalTable implements AutoCloseable {
     }
 
     /** Deletes the stored rows if the program gives one of the first another key. Nothing else shows a changed function. */
-    void checkKeys(Predicate<Row> keepsKey) {
+    void checkKeys(Predicate<ByteRow> keepsKey) {
         String conflict = keyConflict(keepsKey);
         if (conflict != null) {
             clear(conflict);
         }
     }
 
-    private @Nullable String keyConflict(Predicate<Row> keepsKey) {
+    private @Nullable String keyConflict(Predicate<ByteRow> keepsKey) {
         try (Cursor rows = storage.scan(KeyRange.ALL, true)) {
             int left = CHECKED_ROWS_MAX;
-            for (Row row = rows.next(); row != null && left-- > 0; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null && left-- > 0; row = rows.next()) {
                 if (!keepsKey.test(row)) {
                     return "the function for its keys has changed";
                 }

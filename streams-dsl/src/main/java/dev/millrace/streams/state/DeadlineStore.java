@@ -1,9 +1,9 @@
 package dev.millrace.streams.state;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -142,7 +142,7 @@ public final class DeadlineStore implements RestorableStore {
 
     private @Nullable Deadline find(byte[] from, boolean forward, int skipped) {
         try (Cursor index = table.scan(new KeyRange(from, null), forward)) {
-            Row row = index.next();
+            ByteRow row = index.next();
             for (int left = skipped; left > 0 && row != null; left--) {
                 row = index.next();
             }

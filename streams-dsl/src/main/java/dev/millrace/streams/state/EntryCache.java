@@ -2,10 +2,10 @@ package dev.millrace.streams.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
@@ -90,7 +90,7 @@ final class EntryCache implements TableOwner {
         byte[] floor = rowKey(KeyRange.ALL.from(), expiredBeforeMs);
         try (Cursor rows =
                 table.scan(new KeyRange(Arrays.compareUnsigned(position, floor) > 0 ? position : floor, null), true)) {
-            Row row = rows.next();
+            ByteRow row = rows.next();
             for (int left = entriesMax; row != null && left > 0; left--, row = rows.next()) {
                 byte[] key = windowed ? withoutPrefix(row.key()) : row.key();
                 action.accept(findOrAdd(format.readKey(key), windowed ? prefix(row.key()) : StateEntry.NO_WINDOW));
@@ -189,7 +189,7 @@ final class EntryCache implements TableOwner {
             return;
         }
         try (Cursor rows = storedWindows(0, windowStartMs, true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 byte[] key = withoutPrefix(row.key());
                 changelog.append(format.recordKey(key, prefix(row.key())), null, prefix(requireNonNull(row.value())));
             }

@@ -3,10 +3,10 @@ package dev.millrace.streams.state;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kstream.KeyValue;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -112,7 +112,7 @@ public final class ProcessorStore implements KeyValueStore<Object, Object>, Rest
     private final class Rows implements KeyValueIterator<Object, Object> {
 
         private final Cursor cursor;
-        private @Nullable Row next;
+        private @Nullable ByteRow next;
         private boolean closed;
 
         Rows(Cursor cursor) {
@@ -130,7 +130,7 @@ public final class ProcessorStore implements KeyValueStore<Object, Object>, Rest
 
         @Override
         public KeyValue<Object, Object> next() {
-            Row row = peek();
+            ByteRow row = peek();
             next = cursor.next();
             return KeyValue.pair(format.readKey(row.key()), format.readValue(requireNonNull(row.value())));
         }
@@ -140,7 +140,7 @@ public final class ProcessorStore implements KeyValueStore<Object, Object>, Rest
             return format.readKey(peek().key());
         }
 
-        private Row peek() {
+        private ByteRow peek() {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }

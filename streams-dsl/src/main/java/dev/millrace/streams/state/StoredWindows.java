@@ -2,9 +2,9 @@ package dev.millrace.streams.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.MergedCursor;
-import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -51,7 +51,7 @@ public final class StoredWindows {
                 startMs = firstFrom(startMs + 1)) {
             try (Cursor rows =
                     new MergedCursor(cache.storedWindows(startMs, startMs + 1, true), inMemory(startMs), true)) {
-                for (Row row = rows.next(); row != null; row = rows.next()) {
+                for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                     byte[] value = requireNonNull(row.value());
                     reader.accept(
                             format.readKey(EntryCache.withoutPrefix(row.key())),
@@ -65,21 +65,21 @@ public final class StoredWindows {
 
     /** Returns the entries of a window that are in memory, as the changes of the table's rows. */
     private Cursor inMemory(long startMs) {
-        var rows = new ArrayList<Row>();
+        var rows = new ArrayList<ByteRow>();
         for (StateEntry entry : cache.entries.entriesBetween(startMs, startMs + 1)) {
             byte[] value = store.valueBytes(entry);
-            rows.add(new Row(
+            rows.add(new ByteRow(
                     EntryCache.prefixed(startMs, format.keyOf(entry)),
                     value == null ? null : EntryCache.prefixed(entry.timestampMs, value)));
         }
         rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
-        Iterator<Row> sorted = rows.iterator();
+        Iterator<ByteRow> sorted = rows.iterator();
         return () -> sorted.hasNext() ? sorted.next() : null;
     }
 
     private long firstStored(long fromMs, long beforeMs, boolean forward) {
         try (Cursor rows = cache.storedWindows(fromMs, beforeMs, forward)) {
-            Row first = rows.next();
+            ByteRow first = rows.next();
             return first == null ? NONE : EntryCache.prefix(first.key());
         }
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.errors.DeliveryException;
 import dev.millrace.streams.plan.TaskId;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -286,7 +286,7 @@ class StateDirectoryTest {
     private static List<String> read(Cursor cursor) {
         var rows = new ArrayList<String>();
         try (cursor) {
-            for (Row row = cursor.next(); row != null; row = cursor.next()) {
+            for (ByteRow row = cursor.next(); row != null; row = cursor.next()) {
                 rows.add(new String(row.key(), UTF_8) + "=" + new String(row.value(), UTF_8));
             }
         }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.StoreSpec;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Checkpoint;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
 import dev.millrace.streams.state.table.MemoryStorage;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import dev.millrace.streams.state.table.TableStorage;
 import dev.millrace.streams.state.table.Tables;
@@ -69,7 +69,7 @@ class EntryCacheTest {
         }
 
         @Override
-        public void write(List<Row> changes, byte[] floor, Checkpoint checkpoint) {
+        public void write(List<ByteRow> changes, byte[] floor, Checkpoint checkpoint) {
             rows.write(changes, floor, checkpoint);
         }
     }

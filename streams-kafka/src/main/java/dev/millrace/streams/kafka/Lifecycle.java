@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.ApplicationState;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.UncaughtExceptionHandler;
-import dev.millrace.streams.kafka.node.Failures;
+import dev.millrace.streams.kafka.node.NodeFailures;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.streams.KafkaStreams;
@@ -76,7 +76,7 @@ final class Lifecycle {
 
     private UncaughtExceptionHandler.Response onFailure(Throwable failure) {
         handlerKnowsEnd = true;
-        StreamThreadExceptionResponse response = handler.handle(Failures.toUser(failure));
+        StreamThreadExceptionResponse response = handler.handle(NodeFailures.toUser(failure));
         handlerKnowsEnd = response != StreamThreadExceptionResponse.REPLACE_THREAD;
         return UncaughtExceptionHandler.Response.valueOf(response.name());
     }

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.kafka.metrics.ClientGauges;
-import dev.millrace.streams.kafka.node.Failures;
+import dev.millrace.streams.kafka.node.NodeFailures;
 import dev.millrace.streams.kafka.plan.KafkaInternals;
 import dev.millrace.streams.kafka.release.KafkaRelease;
 import dev.millrace.streams.kafka.release.ReleaseAdapter;
@@ -177,12 +177,12 @@ public final class MillraceStreams extends KafkaStreams {
         try {
             application.start();
         } catch (StreamsException e) {
-            throw Failures.toUser(e);
+            throw NodeFailures.toUser(e);
         }
         lifecycle.started();
         if (frontEnd.topology.builder().hasGlobalStores()) {
             frontEnd.opened.join().ifPresent(failure -> {
-                throw Failures.toUser(failure);
+                throw NodeFailures.toUser(failure);
             });
         }
     }

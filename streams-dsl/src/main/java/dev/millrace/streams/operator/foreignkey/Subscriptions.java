@@ -6,10 +6,10 @@ import dev.millrace.streams.state.PlainTableOwner;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.SizedBytes;
 import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +60,7 @@ final class Subscriptions implements RestorableStore {
                         keyOf(foreignKey, first), KeyRange.withPrefix(prefix).to()),
                 true)) {
             int passed = 0;
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 byte[] rowKey = Arrays.copyOfRange(row.key(), prefix.length, row.key().length);
                 if (passed++ == subscribersMax) {
                     return Bytes.wrap(rowKey);

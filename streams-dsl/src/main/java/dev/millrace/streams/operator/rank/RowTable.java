@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.state.ChangelogWriter;
 import dev.millrace.streams.state.SizedBytes;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -81,7 +81,7 @@ final class RowTable {
                 groupPrefix(group, 1).put(first.code()).array(),
                 KeyRange.withPrefix(prefix).to());
         try (Cursor rows = table.scan(range, true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 ByteBuffer key = ByteBuffer.wrap(row.key()).position(prefix.length);
                 Tier tier = Tier.of(key.get());
                 if (!visitor.test(new Stored(RowId.read(group, key), tier, requireNonNull(row.value())))) {
@@ -95,7 +95,7 @@ final class RowTable {
     void forEachOpen(int partition, long firstEndMs, long lastEndMs, Consumer<RowId> action) {
         try (Cursor rows = table.scan(
                 new KeyRange(openPrefix(partition, firstEndMs), openPrefix(partition, lastEndMs + 1)), true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 ByteBuffer key = ByteBuffer.wrap(row.key()).position(1);
                 RowId id = RowId.read(RankFormat.WHOLE_TABLE, key);
                 action.accept(new RowId(SizedBytes.read(key), partition, id.endMs(), id.key()));

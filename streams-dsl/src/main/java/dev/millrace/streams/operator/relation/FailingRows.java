@@ -6,9 +6,9 @@ import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;
 import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,7 +75,7 @@ final class FailingRows {
     private void reportUpTo(long sinceMs) {
         Origin origin = context.origin();
         try (Cursor rows = store.scan(KeyRange.withPrefix(prefix), true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 var entry = new StoreEntry.Plain(row.value());
                 if (entry.number(1) <= sinceMs) {
                     var cause = requireNonNull(entry.row)[2] instanceof List<?> parts ? ofParts(parts) : null;

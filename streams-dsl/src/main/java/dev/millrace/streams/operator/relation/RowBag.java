@@ -6,9 +6,9 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.binary.BinaryOutput;
 import dev.millrace.streams.record.stored.StoredRows;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -175,7 +175,7 @@ final class RowBag extends StoreEntry {
         byte[] bound = order.length == 0 ? first : Member.concat(key, order);
         KeyRange range = forward ? new KeyRange(bound, KeyRange.withPrefix(key).to()) : new KeyRange(first, bound);
         try (Cursor rows = store.scan(range, forward)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 byte[] id = Arrays.copyOfRange(row.key(), key.length, row.key().length);
                 if (!visitor.test(Member.read(id, new BinaryInput(requireNonNull(row.value()), 0)))) {
                     return;

@@ -11,10 +11,10 @@ import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.StoreSetup;
 import dev.millrace.streams.state.table.ByteKey;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -131,7 +131,7 @@ final class RowStore implements RestorableStore, TableOwner {
             return true;
         }
         try (Cursor rows = scan(new KeyRange(key(firstDeadlineMs, 0, new Object[0], new int[0]), null), true)) {
-            for (Row row = rows.next(); row != null; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                 var in = new BinaryInput(row.key(), 0);
                 firstDeadlineMs = OrderedNumbers.read(in);
                 if (firstDeadlineMs > deadlineMs) {
@@ -150,7 +150,7 @@ final class RowStore implements RestorableStore, TableOwner {
         return true;
     }
 
-    private void delete(Row row) {
+    private void delete(ByteRow row) {
         StoreEntry known = cache.get(new ByteKey(row.key()));
         StoreEntry entry = known != null ? known : admit(row.key(), row.value(), new StoreEntry.Plain(null));
         entry.expired = true;

@@ -5,7 +5,6 @@ import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.segment.SegmentedStore;
 import dev.millrace.streams.state.segment.TimedCursor;
 import dev.millrace.streams.state.segment.TimedRow;
-import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -5,7 +5,6 @@ import dev.millrace.streams.state.StateEntry;
 import dev.millrace.streams.state.StoreReader;
 import dev.millrace.streams.state.StoredWindows;
 import dev.millrace.streams.state.TaskStore;
-import dev.millrace.streams.state.table.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;

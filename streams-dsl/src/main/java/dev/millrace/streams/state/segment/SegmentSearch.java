@@ -1,8 +1,8 @@
 package dev.millrace.streams.state.segment;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
-import dev.millrace.streams.state.table.Row;
 import java.util.Iterator;
 import java.util.NavigableSet;
 import java.util.function.Predicate;
@@ -42,9 +42,9 @@ public final class SegmentSearch implements Cursor {
     }
 
     @Override
-    public @Nullable Row next() {
+    public @Nullable ByteRow next() {
         while (true) {
-            for (Row row = current.next(); row != null; row = current.next()) {
+            for (ByteRow row = current.next(); row != null; row = current.next()) {
                 if (filter.test(row.key())) {
                     return row;
                 }

@@ -1,7 +1,7 @@
 package dev.millrace.streams.state.segment;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
-import dev.millrace.streams.state.table.Row;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 public final class TimedCursor implements AutoCloseable {
 
     private final Cursor rows;
-    private final Function<Row, @Nullable TimedRow> reader;
+    private final Function<ByteRow, @Nullable TimedRow> reader;
 
     /** The reader returns null for a row that has been deleted since the cursor was opened. */
-    TimedCursor(Cursor rows, Function<Row, @Nullable TimedRow> reader) {
+    TimedCursor(Cursor rows, Function<ByteRow, @Nullable TimedRow> reader) {
         this.rows = rows;
         this.reader = reader;
     }
 
     /** Returns the next row, or null at the end. */
     public @Nullable TimedRow next() {
-        for (Row row = rows.next(); row != null; row = rows.next()) {
+        for (ByteRow row = rows.next(); row != null; row = rows.next()) {
             TimedRow read = reader.apply(row);
             if (read != null) {
                 return read;

@@ -3,10 +3,10 @@ package dev.millrace.streams.state.segment;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.state.StoreSetup;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import java.nio.ByteBuffer;
 import java.util.NavigableSet;
@@ -150,7 +150,7 @@ final class TimedTable implements TableOwner {
         for (long segment : segments.before(timeMs)) {
             KeyRange range = SegmentLayout.range(segment, null, INDEX_START);
             try (Cursor rows = table.scan(range.startsAfter(floor) ? range : new KeyRange(floor, range.to()), true)) {
-                for (Row row = rows.next(); row != null; row = rows.next()) {
+                for (ByteRow row = rows.next(); row != null; row = rows.next()) {
                     if (rowsLeft-- == 0) {
                         segments.discardBefore(layout.timeMs(row.key()), table);
                         floor = row.key();
@@ -164,7 +164,7 @@ final class TimedTable implements TableOwner {
         segments.discardBefore(timeMs, table);
     }
 
-    private TimedRow read(Row row) {
+    private TimedRow read(ByteRow row) {
         return read(layout.withoutSuffix(row.key(), SegmentLayout.PREFIX_BYTES + Integer.BYTES), row);
     }
 
@@ -172,7 +172,7 @@ final class TimedTable implements TableOwner {
         return new SegmentSearch(searched, read, first, last, row -> true, forward);
     }
 
-    private TimedRow read(byte[] key, Row row) {
+    private TimedRow read(byte[] key, ByteRow row) {
         return new TimedRow(key, layout.timeMs(row.key()), layout.qualifier(row.key()), requireNonNull(row.value()));
     }
 

@@ -167,7 +167,7 @@ public final class ByteTable {
 
     private byte[] afterStoredKeys() {
         try (Cursor backward = storage.scan(KeyRange.ALL, false)) {
-            Row last = backward.next();
+            ByteRow last = backward.next();
             return last == null ? KeyRange.ALL.from() : Arrays.copyOf(last.key(), last.key().length + 1);
         }
     }
@@ -185,7 +185,7 @@ public final class ByteTable {
     public List<byte[]> firstKeys(KeyRange range, int keysMax) {
         var keys = new ArrayList<byte[]>();
         try (Cursor rows = scan(range, true)) {
-            for (Row row = rows.next(); row != null && keys.size() < keysMax; row = rows.next()) {
+            for (ByteRow row = rows.next(); row != null && keys.size() < keysMax; row = rows.next()) {
                 keys.add(row.key());
             }
         }

@@ -7,7 +7,7 @@ public interface Cursor extends AutoCloseable {
 
     /** Returns the next row, or null at the end. */
     @Nullable
-    Row next();
+    ByteRow next();
 
     @Override
     default void close() {}

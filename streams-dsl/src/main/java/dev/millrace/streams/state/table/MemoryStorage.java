@@ -29,14 +29,14 @@ public final class MemoryStorage implements TableStorage {
     }
 
     /** Returns the size of rows in packed form. Deletions have none. */
-    public static long packedBytes(List<Row> rows) {
+    public static long packedBytes(List<ByteRow> rows) {
         return packedBytes(rows, Long.MAX_VALUE);
     }
 
     /** Does the same, but stops counting beyond the limit. */
-    public static long packedBytes(List<Row> rows, long limit) {
+    public static long packedBytes(List<ByteRow> rows, long limit) {
         long bytes = 0;
-        for (Row row : rows) {
+        for (ByteRow row : rows) {
             byte[] value = row.value();
             bytes += value == null ? 0 : LENGTHS_BYTES + row.key().length + value.length;
             if (bytes > limit) {
@@ -66,7 +66,7 @@ public final class MemoryStorage implements TableStorage {
             private int high = to == null ? snapshot.count : snapshot.ceiling(to);
 
             @Override
-            public @Nullable Row next() {
+            public @Nullable ByteRow next() {
                 return low < high ? snapshot.row(forward ? low++ : --high) : null;
             }
         };
@@ -83,10 +83,10 @@ public final class MemoryStorage implements TableStorage {
     }
 
     @Override
-    public void write(List<Row> changes, byte[] floor, Checkpoint next) {
+    public void write(List<ByteRow> changes, byte[] floor, Checkpoint next) {
         ByteBuffer merged = ByteBuffer.allocate(Math.toIntExact(packedRows().length + packedBytes(changes)));
         int index = rows.ceiling(floor);
-        for (Row change : changes) {
+        for (ByteRow change : changes) {
             int first = index;
             while (index < rows.count && rows.compare(index, change.key()) < 0) {
                 index++;
@@ -142,8 +142,8 @@ public final class MemoryStorage implements TableStorage {
                     bytes.array(), starts[index] + LENGTHS_BYTES, keyEnd(index), key, 0, key.length);
         }
 
-        Row row(int index) {
-            return new Row(
+        ByteRow row(int index) {
+            return new ByteRow(
                     Arrays.copyOfRange(bytes.array(), starts[index] + LENGTHS_BYTES, keyEnd(index)), value(index));
         }
 

@@ -9,8 +9,8 @@ public final class MergedCursor implements Cursor {
     private final Cursor stored;
     private final Cursor changes;
     private final int direction;
-    private @Nullable Row nextStored;
-    private @Nullable Row nextChange;
+    private @Nullable ByteRow nextStored;
+    private @Nullable ByteRow nextChange;
 
     public MergedCursor(Cursor stored, Cursor changes, boolean forward) {
         this.stored = stored;
@@ -21,9 +21,9 @@ public final class MergedCursor implements Cursor {
     }
 
     @Override
-    public @Nullable Row next() {
+    public @Nullable ByteRow next() {
         while (nextChange != null) {
-            Row change = nextChange;
+            ByteRow change = nextChange;
             int order = nextStored == null ? 1 : direction * Arrays.compareUnsigned(nextStored.key(), change.key());
             if (order < 0) {
                 break;
@@ -36,7 +36,7 @@ public final class MergedCursor implements Cursor {
                 return change;
             }
         }
-        Row row = nextStored;
+        ByteRow row = nextStored;
         if (row != null) {
             nextStored = stored.next();
         }

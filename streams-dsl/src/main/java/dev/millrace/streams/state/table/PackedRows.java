@@ -86,12 +86,12 @@ final class PackedRows {
     }
 
     /** Returns the changes in the order in which they were added. */
-    List<Row> unsorted() {
+    List<ByteRow> unsorted() {
         return rowsAt(addresses(), count);
     }
 
     /** Returns the last change of each key that is not below the floor, in the order of the keys. */
-    List<Row> sorted(byte[] floor) {
+    List<ByteRow> sorted(byte[] floor) {
         long[] order = addresses();
         var unsorted = new ArrayDeque<Span>(List.of(new Span(0, count, 0)));
         while (!unsorted.isEmpty()) {
@@ -122,10 +122,10 @@ final class PackedRows {
     }
 
     /** Returns a view that copies each row when it is read. */
-    private List<Row> rowsAt(long[] entries, int size) {
+    private List<ByteRow> rowsAt(long[] entries, int size) {
         return new AbstractList<>() {
             @Override
-            public Row get(int index) {
+            public ByteRow get(int index) {
                 return rowAt(entries[Objects.checkIndex(index, size)]);
             }
 
@@ -136,17 +136,17 @@ final class PackedRows {
         };
     }
 
-    private Row rowAt(long entry) {
+    private ByteRow rowAt(long entry) {
         ByteBuffer page = pageOf(entry);
         int at = positionOf(entry);
         byte[] key = new byte[keyLength(page, at)];
         page.get(at + LENGTHS_BYTES, key);
         if (valueLength(page, at) == DELETED) {
-            return new Row(key, null);
+            return new ByteRow(key, null);
         }
         byte[] value = new byte[valueLength(page, at)];
         page.get(at + LENGTHS_BYTES + key.length, value);
-        return new Row(key, value);
+        return new ByteRow(key, value);
     }
 
     /** Entries whose keys are equal in the first bytes. */

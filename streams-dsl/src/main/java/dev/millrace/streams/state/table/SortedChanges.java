@@ -189,14 +189,14 @@ final class SortedChanges {
         }
 
         @Override
-        public @Nullable Row next() {
+        public @Nullable ByteRow next() {
             Node node = path.poll();
             if (node == null || (forward ? range.endsBefore(node.key) : range.startsAfter(node.key))) {
                 close();
                 return null;
             }
             descend(forward ? node.right : node.left);
-            return new Row(node.key, node.value);
+            return new ByteRow(node.key, node.value);
         }
 
         @Override

@@ -38,7 +38,7 @@ public interface TableStorage extends AutoCloseable {
      * @param changes in the order of their keys, none below the floor
      * @param floor rows with lower keys are deleted
      */
-    void write(List<Row> changes, byte[] floor, Checkpoint checkpoint);
+    void write(List<ByteRow> changes, byte[] floor, Checkpoint checkpoint);
 
     @Override
     default void close() {}

@@ -24,10 +24,10 @@ class PackedRowsTest {
         for (int seed = 0; seed < 100; seed++) {
             var random = new Random(seed);
             var rows = new PackedRows();
-            var added = new ArrayList<Row>();
-            var expected = new TreeMap<byte[], Row>(Arrays::compareUnsigned);
+            var added = new ArrayList<ByteRow>();
+            var expected = new TreeMap<byte[], ByteRow>(Arrays::compareUnsigned);
             for (int left = random.nextInt(600); left > 0; left--) {
-                var row = new Row(
+                var row = new ByteRow(
                         key(random),
                         random.nextInt(5) == 0 ? null : Integer.toString(left).getBytes(StandardCharsets.UTF_8));
                 rows.add(row.key(), row.value());
@@ -51,7 +51,7 @@ class PackedRowsTest {
 
         assertThat(rows.sorted(new byte[0]))
                 .singleElement()
-                .extracting(Row::value)
+                .extracting(ByteRow::value)
                 .isEqualTo(new byte[] {2});
     }
 
@@ -78,7 +78,7 @@ class PackedRowsTest {
         return key;
     }
 
-    private static List<String> text(Collection<Row> rows) {
+    private static List<String> text(Collection<ByteRow> rows) {
         return rows.stream()
                 .map(row -> HEX.formatHex(row.key()) + "=" + (row.value() == null ? null : HEX.formatHex(row.value())))
                 .toList();

@@ -3,7 +3,6 @@ package dev.millrace.streams.kafka.node;
 import dev.millrace.streams.kstream.Window;
 import dev.millrace.streams.state.KeyValueReader;
 import dev.millrace.streams.state.StoreReader;
-import dev.millrace.streams.state.table.Row;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

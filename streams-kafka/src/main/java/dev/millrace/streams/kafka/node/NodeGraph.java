@@ -58,7 +58,7 @@ public final class NodeGraph implements TaskGraph {
             stores.open(context);
         } catch (RuntimeException e) {
             close();
-            throw Failures.toEngine(e, context.taskId(), "opening its stores");
+            throw NodeFailures.toEngine(e, context.taskId(), "opening its stores");
         }
         return this;
     }
@@ -105,7 +105,7 @@ public final class NodeGraph implements TaskGraph {
                 started.add(node);
             }
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "starting its processors");
+            throw NodeFailures.toEngine(e, context.taskId(), "starting its processors");
         } finally {
             context.setCurrentNode(null);
             context.setRecordContext(null);
@@ -125,7 +125,7 @@ public final class NodeGraph implements TaskGraph {
         try {
             stores.nativeSteps.maybeDrainAll(nowMs);
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "writing its aggregates");
+            throw NodeFailures.toEngine(e, context.taskId(), "writing its aggregates");
         }
         stores.activity.afterStep();
     }
@@ -135,7 +135,7 @@ public final class NodeGraph implements TaskGraph {
         try {
             stores.commit();
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "flushing its stores");
+            throw NodeFailures.toEngine(e, context.taskId(), "flushing its stores");
         }
         context.commitRequested = false;
         return true;

@@ -144,7 +144,7 @@ final class NodeOutput implements RecordCollector {
                 collector.send(topic, partition, key, value, timestampMs, headers);
             }
         } catch (DeliveryException | RecordFailedException e) {
-            throw Failures.throughNodes(e);
+            throw NodeFailures.throughNodes(e);
         }
     }
 
@@ -154,7 +154,7 @@ final class NodeOutput implements RecordCollector {
                 collector.send(record, refusal -> onRefusal(record, origin, refusal));
             }
         } catch (DeliveryException | RecordFailedException e) {
-            throw Failures.throughNodes(e);
+            throw NodeFailures.throughNodes(e);
         }
     }
 
@@ -167,7 +167,7 @@ final class NodeOutput implements RecordCollector {
             }
             respond(response, record.topic(), refusal);
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "writing to topic " + record.topic());
+            throw NodeFailures.toEngine(e, context.taskId(), "writing to topic " + record.topic());
         }
     }
 
@@ -187,7 +187,7 @@ final class NodeOutput implements RecordCollector {
         try {
             return collector.partitionCount(topic);
         } catch (DeliveryException e) {
-            throw Failures.throughNodes(e);
+            throw NodeFailures.throughNodes(e);
         }
     }
 

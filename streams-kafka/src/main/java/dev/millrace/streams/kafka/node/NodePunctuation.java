@@ -19,7 +19,7 @@ record NodePunctuation(
         try {
             punctuateWithHandler(timeMs);
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, context.taskId(), "punctuating " + node.name());
+            throw NodeFailures.toEngine(e, context.taskId(), "punctuating " + node.name());
         } finally {
             context.setCurrentNode(null);
             context.activity.onPunctuated(System.nanoTime() - startNs);

@@ -61,7 +61,7 @@ final class NodeSource implements TaskGraph.Source {
         try {
             return deserialize(record) ? timestampOf(record, partitionTimeMs) : ConsumerRecord.NO_TIMESTAMP;
         } catch (Exception e) {
-            throw Failures.toEngine(e, context.taskId(), Failures.place(record));
+            throw NodeFailures.toEngine(e, context.taskId(), NodeFailures.place(record));
         }
     }
 
@@ -101,7 +101,7 @@ final class NodeSource implements TaskGraph.Source {
                         raw.leaderEpoch()),
                 partitionTimeMs);
         if (timestampMs < 0) {
-            LOG.warn("Record left out for its negative timestamp: {}", Failures.place(raw));
+            LOG.warn("Record left out for its negative timestamp: {}", NodeFailures.place(raw));
             context.dropped.record();
         }
         return timestampMs;
@@ -127,7 +127,7 @@ final class NodeSource implements TaskGraph.Source {
         try {
             node.process(input);
         } catch (Exception e) {
-            throw Failures.toEngine(e, context.taskId(), Failures.place(record));
+            throw NodeFailures.toEngine(e, context.taskId(), NodeFailures.place(record));
         } finally {
             context.setCurrentNode(null);
         }

@@ -64,7 +64,7 @@ final class StoreRestoration implements RestorableStore {
             StateRestoreCallbackAdapter.adapt(callback)
                     .restoreBatch(records.stream().map(converter::convert).toList());
         } catch (RuntimeException e) {
-            throw Failures.toEngine(e, task, "restoring store " + store.name() + " from " + changelog);
+            throw NodeFailures.toEngine(e, task, "restoring store " + store.name() + " from " + changelog);
         }
         long lastOffset = records.get(records.size() - 1).offset();
         restored += records.size();

@@ -2,8 +2,8 @@ package dev.millrace.streams.kafka.store;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
-import dev.millrace.streams.state.table.Row;
 import java.util.Arrays;
 import java.util.NoSuchElementException;
 import org.apache.kafka.common.utils.Bytes;
@@ -38,7 +38,7 @@ final class RowIterator implements KeyValueIterator<Bytes, byte[]> {
             throw new InvalidStateStoreException(
                     "An iterator of store " + store.name() + " is closed: open a new one.");
         }
-        Row row = next == null ? store.next(cursor) : null;
+        ByteRow row = next == null ? store.next(cursor) : null;
         if (row != null) {
             next = KeyValue.pair(
                     Bytes.wrap(Arrays.copyOfRange(row.key(), prefixBytes, row.key().length)),

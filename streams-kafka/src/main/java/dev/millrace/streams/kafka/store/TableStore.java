@@ -3,10 +3,10 @@ package dev.millrace.streams.kafka.store;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.DeliveryException;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.TableOwner;
 import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
@@ -126,7 +126,7 @@ abstract class TableStore implements StateStore, TableOwner {
         }
     }
 
-    final @Nullable Row next(Cursor cursor) {
+    final @Nullable ByteRow next(Cursor cursor) {
         try {
             return cursor.next();
         } catch (DeliveryException e) {

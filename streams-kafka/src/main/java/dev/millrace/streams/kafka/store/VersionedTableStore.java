@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.state.segment.SegmentLayout;
 import dev.millrace.streams.state.segment.Segments;
+import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
 import dev.millrace.streams.state.table.KeyRange;
-import dev.millrace.streams.state.table.Row;
 import dev.millrace.streams.state.table.Tables;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -54,7 +54,7 @@ final class VersionedTableStore extends TableStore implements VersionedKeyValueS
     /** A row, with the exclusive end of its validity. */
     private record Version(byte[] key, byte[] value, long validToMs) {
 
-        static Version ofHistory(Row row) {
+        static Version ofHistory(ByteRow row) {
             return new Version(
                     row.key(),
                     requireNonNull(row.value()),
@@ -212,7 +212,7 @@ final class VersionedTableStore extends TableStore implements VersionedKeyValueS
             try (Cursor rows = scan(
                     KeyRange.closed(historyKey(segment, key, timeMs + 1), historyKey(segment, key, Long.MAX_VALUE)),
                     true)) {
-                for (Row row = next(rows); row != null; row = next(rows)) {
+                for (ByteRow row = next(rows); row != null; row = next(rows)) {
                     found.add(Version.ofHistory(row));
                     if (found.size() == countMax) {
                         return found;

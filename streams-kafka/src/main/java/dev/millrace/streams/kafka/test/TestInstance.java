@@ -3,7 +3,7 @@ package dev.millrace.streams.kafka.test;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.errors.RecordFailedException;
-import dev.millrace.streams.kafka.node.Failures;
+import dev.millrace.streams.kafka.node.NodeFailures;
 import dev.millrace.streams.kafka.node.NodeGraph;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
 import dev.millrace.streams.plan.TaskId;
@@ -251,7 +251,7 @@ final class TestInstance {
         try {
             work.run();
         } catch (RecordFailedException e) {
-            throw Failures.toUser(e);
+            throw NodeFailures.toUser(e);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.millrace.schemas.registry.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.millrace.schemas.registry.command.Settings;
+import dev.millrace.schemas.registry.command.ConfigsAndModes;
 import dev.millrace.schemas.registry.error.ErrorCode;
 import dev.millrace.schemas.registry.error.RegistryException;
 import dev.millrace.schemas.registry.log.SchemaLog;
@@ -15,9 +15,9 @@ import java.util.List;
 final class SettingRoutes {
 
     private final SchemaLog log;
-    private final Settings settings;
+    private final ConfigsAndModes settings;
 
-    SettingRoutes(SchemaLog log, Settings settings) {
+    SettingRoutes(SchemaLog log, ConfigsAndModes settings) {
         this.log = log;
         this.settings = settings;
     }

@@ -52,8 +52,8 @@ final class Deadline {
             try {
                 return attempt.get();
             } catch (KafkaException e) {
-                if (!Failures.isTransient(e)) {
-                    throw Failures.lasting(topic, e);
+                if (!ClientFailures.isTransient(e)) {
+                    throw ClientFailures.lasting(topic, e);
                 }
                 LOG.debug("An attempt failed: topic={} failures={} error={}", topic, failures, e.toString());
                 long pauseMs =
@@ -70,7 +70,7 @@ final class Deadline {
         try {
             Thread.sleep(pauseMs);
         } catch (InterruptedException e) {
-            throw Failures.lasting(topic, new InterruptException(e));
+            throw ClientFailures.lasting(topic, new InterruptException(e));
         }
     }
 
@@ -85,7 +85,7 @@ final class Deadline {
                 throw timedOut(new TimeoutException("earlier requests are still waiting"));
             }
         } catch (InterruptedException e) {
-            throw Failures.lasting(topic, new InterruptException(e));
+            throw ClientFailures.lasting(topic, new InterruptException(e));
         }
     }
 
@@ -110,7 +110,7 @@ final class Deadline {
         return new LogException(
                 Kind.TIMEOUT,
                 "The brokers did not serve the schemas' topic " + topic + " within " + timeout.toSeconds()
-                        + " s: try again, or check the cluster (" + Failures.reason(last) + ")",
+                        + " s: try again, or check the cluster (" + ClientFailures.reason(last) + ")",
                 last);
     }
 }

@@ -53,7 +53,7 @@ final class TopicReader implements AutoCloseable {
         deadline.lock(lock);
         try {
             if (closed) {
-                throw Failures.closed();
+                throw ClientFailures.closed();
             }
             if (freshNs - calledNs <= 0) {
                 long nowNs = System.nanoTime();

@@ -90,7 +90,7 @@ final class TopicWriter implements AutoCloseable {
 
         T attempt() {
             if (closed) {
-                throw Failures.closed();
+                throw ClientFailures.closed();
             }
             reader.catchUp(deadline);
             if (sent != null && replay.isWatchedApplied()) {

@@ -60,41 +60,41 @@ public record Nodes(Variables variables) {
     }
 
     /** Returns a node with these values in any order and no others, for an operator that stores its input. */
-    private Layout exactly(Relation relation, List<? extends Expression> wanted) {
-        Layout input = atLeast(relation, wanted);
+    private PlacedValues exactly(Relation relation, List<? extends Expression> wanted) {
+        PlacedValues input = atLeast(relation, wanted);
         Set<Expression> values = new LinkedHashSet<>(only(input.values(), wanted::contains));
         values.addAll(wanted);
         return select(input, List.copyOf(values));
     }
 
-    private Layout select(Layout input, List<? extends Expression> values) {
-        return new Layout(input.project(values, map(values, variables::nameOf)), values);
+    private PlacedValues select(PlacedValues input, List<? extends Expression> values) {
+        return new PlacedValues(input.project(values, map(values, variables::nameOf)), values);
     }
 
     /** Returns a node with those variables of some expressions that the relation has. */
-    private Layout atLeast(Relation relation, List<? extends Expression> wanted) {
+    private PlacedValues atLeast(Relation relation, List<? extends Expression> wanted) {
         List<Reference> needed = only(relation.outputs(), references(wanted)::contains);
         List<Expression> below = concat(needed, relation.expressions());
         if (relation instanceof Source source) {
             if (source.node() instanceof Node.Scan scan) {
                 List<Column> read = map(
                         needed, column -> scan.columns().get(source.outputs().indexOf(column)));
-                return new Layout(new Node.Scan(scan.table().withColumns(read)), needed);
+                return new PlacedValues(new Node.Scan(scan.table().withColumns(read)), needed);
             }
-            return new Layout(source.node(), source.outputs());
+            return new PlacedValues(source.node(), source.outputs());
         } else if (relation instanceof Filtered filtered) {
             return filtered.input() instanceof Ranked ranked
                     ? rank(ranked, filtered.expressions(), needed)
                     : atLeast(filtered.input(), below).filter(filtered.expressions());
         } else if (relation instanceof Extended extended) {
             List<Expression> values = map(needed, column -> extended.values().getOrDefault(column, column));
-            return new Layout(
+            return new PlacedValues(
                     atLeast(extended.input(), values).project(values, map(needed, variables::nameOf)), needed);
         } else if (relation instanceof Unnested unnested) {
-            Layout input = atLeast(unnested.input(), below);
+            PlacedValues input = atLeast(unnested.input(), below);
             Node node = new Node.Unnest(
                     input.node(), input.resolve(unnested.expressions().get(0)), unnested.outer());
-            return new Layout(node, concat(input.values(), unnested.added()));
+            return new PlacedValues(node, concat(input.values(), unnested.added()));
         } else if (relation instanceof Windowed windowed) {
             return window(windowed, exactly(windowed.input(), without(below, windowed.added())));
         } else if (relation instanceof Grouped grouped) {
@@ -105,19 +105,19 @@ public record Nodes(Variables variables) {
         return relation instanceof Joined join ? join(join, needed) : union((United) relation, needed);
     }
 
-    private static Layout window(Windowed windowed, Layout input) {
+    private static PlacedValues window(Windowed windowed, PlacedValues input) {
         int time = input.positionOf(windowed.time());
         List<Reference> groups = windowed.groups();
         Node node = groups == null
                 ? new Window(input.node(), time, windowed.sizeMs(), windowed.slideMs(), windowed.offsetMs())
                 : new Session(input.node(), time, map(groups, input::positionOf), windowed.sizeMs());
-        return new Layout(node, concat(input.values(), windowed.added()));
+        return new PlacedValues(node, concat(input.values(), windowed.added()));
     }
 
-    private Layout aggregate(Grouped grouped, List<Reference> needed) {
+    private PlacedValues aggregate(Grouped grouped, List<Reference> needed) {
         Map<Reference, Measure> measures = new LinkedHashMap<>(grouped.measures());
         measures.keySet().retainAll(needed);
-        Layout input = exactly(grouped.input(), concat(grouped.groups(), Measure.inputsOf(measures.values())));
+        PlacedValues input = exactly(grouped.input(), concat(grouped.groups(), Measure.inputsOf(measures.values())));
         List<Aggregate.Call> calls = new ArrayList<>();
         measures.forEach((result, measure) -> calls.add(new Aggregate.Call(
                 measure.kind(),
@@ -126,10 +126,10 @@ public record Nodes(Variables variables) {
                 measure.filter() == null ? null : input.positionOf(measure.filter()),
                 new Column(variables.nameOf(result), result.type()))));
         Node node = new Aggregate(input.node(), map(grouped.groups(), input::positionOf), calls);
-        return new Layout(node, concat(grouped.groups(), measures.keySet()));
+        return new PlacedValues(node, concat(grouped.groups(), measures.keySet()));
     }
 
-    private Layout rank(Ranked ranked, List<Expression> conditions, List<Reference> needed) {
+    private PlacedValues rank(Ranked ranked, List<Expression> conditions, List<Reference> needed) {
         if (!references(concat(needed, conditions)).contains(ranked.number())) {
             return atLeast(ranked.input(), concat(needed, conditions)).filter(conditions);
         }
@@ -144,7 +144,7 @@ public record Nodes(Variables variables) {
                         kept.stream().sorted(Comparator.comparingInt(Reference::column)), ranked.expressions().stream())
                 .distinct()
                 .toList();
-        Layout input = select(atLeast(ranked.input(), values), values);
+        PlacedValues input = select(atLeast(ranked.input(), values), values);
         List<Rank.Order> order = map(
                 ranked.order(), by -> new Rank.Order(input.positionOf(by.value()), by.descending(), by.nullsFirst()));
         String name = numbered ? variables.nameOf(ranked.number()) : null;
@@ -156,10 +156,10 @@ public record Nodes(Variables variables) {
                 range.first(),
                 range.last(),
                 name);
-        return new Layout(node, numbered ? concat(values, ranked.added()) : values).filter(range.others());
+        return new PlacedValues(node, numbered ? concat(values, ranked.added()) : values).filter(range.others());
     }
 
-    private Layout join(Joined join, List<Reference> needed) {
+    private PlacedValues join(Joined join, List<Reference> needed) {
         List<Reference> ofLeft = join.left().outputs();
         List<Reference> ofRight = join.right().outputs();
         List<Equality> all = Equality.among(join.expressions(), ofLeft, ofRight);
@@ -172,8 +172,8 @@ public record Nodes(Variables variables) {
                 key -> new Equality(
                         key.condition(), guarded(key.left(), rest, ofLeft), guarded(key.right(), rest, ofRight)));
         Set<Reference> kept = references(concat(needed, rest));
-        Layout left = exactly(join.left(), concat(only(kept, ofLeft::contains), map(keys, Equality::left)));
-        Layout right = exactly(join.right(), concat(only(kept, ofRight::contains), map(keys, Equality::right)));
+        PlacedValues left = exactly(join.left(), concat(only(kept, ofLeft::contains), map(keys, Equality::left)));
+        PlacedValues right = exactly(join.right(), concat(only(kept, ofRight::contains), map(keys, Equality::right)));
         List<Expression> both = concat(left.values(), right.values());
         Node node = new Join(
                 left.node(),
@@ -183,10 +183,10 @@ public record Nodes(Variables variables) {
                         keys,
                         key -> new Join.Key(
                                 left.positionOf(key.left()), right.positionOf(key.right()), key.nullsMatch())),
-                rest.isEmpty() ? null : Layout.resolve(and(rest), both),
+                rest.isEmpty() ? null : PlacedValues.resolve(and(rest), both),
                 join.lookup() ? null : TimeBound.intervalOf(rest, left.values(), right.values()),
                 join.lookup());
-        return new Layout(node, both.subList(0, node.columns().size()));
+        return new PlacedValues(node, both.subList(0, node.columns().size()));
     }
 
     /** Computes a key that can fail only for the rows that pass the conditions on their own side. */
@@ -195,7 +195,7 @@ public record Nodes(Variables variables) {
         return guards.isEmpty() || !Evaluators.mayFail(key) ? key : call("case", and(guards), key);
     }
 
-    private Layout union(United union, List<Reference> needed) {
+    private PlacedValues union(United union, List<Reference> needed) {
         List<Node> inputs = new ArrayList<>();
         for (Relation input : union.inputs()) {
             List<Reference> columns = union.columns().get(inputs.size());
@@ -206,6 +206,6 @@ public record Nodes(Variables variables) {
         List<Node> flat = inputs.stream()
                 .flatMap(input -> input instanceof Node.Union ? input.inputs().stream() : Stream.of(input))
                 .toList();
-        return new Layout(flat.size() == 1 ? flat.get(0) : new Node.Union(flat), needed);
+        return new PlacedValues(flat.size() == 1 ? flat.get(0) : new Node.Union(flat), needed);
     }
 }

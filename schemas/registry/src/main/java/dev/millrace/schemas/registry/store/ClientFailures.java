@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TransactionAbortableException;
 
 /** Decides which failures of Kafka's clients a new attempt can overcome, and words the others. */
-final class Failures {
+final class ClientFailures {
 
     /** A fenced producer reports any of these but the first two, depending on the request and the brokers' version. */
     private static final List<Class<? extends KafkaException>> TRANSIENT = List.of(
@@ -28,7 +28,7 @@ final class Failures {
             OutOfOrderSequenceException.class,
             TransactionAbortableException.class);
 
-    private Failures() {}
+    private ClientFailures() {}
 
     static boolean isTransient(KafkaException failure) {
         Throwable cause = cause(failure);

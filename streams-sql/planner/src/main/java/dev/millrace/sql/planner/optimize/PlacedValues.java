@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** A node, and the value that each of its columns holds. */
-record Layout(Node node, List<? extends Expression> values) {
+record PlacedValues(Node node, List<? extends Expression> values) {
 
     int positionOf(Expression value) {
         return values.indexOf(value);
@@ -40,8 +40,8 @@ record Layout(Node node, List<? extends Expression> values) {
                                         variable.type()))));
     }
 
-    Layout filter(List<Expression> conditions) {
-        return conditions.isEmpty() ? this : new Layout(new Node.Filter(node, resolve(and(conditions))), values);
+    PlacedValues filter(List<Expression> conditions) {
+        return conditions.isEmpty() ? this : new PlacedValues(new Node.Filter(node, resolve(and(conditions))), values);
     }
 
     /** Returns a node with exactly these columns. Two projections become one, unless that repeats a computation. */

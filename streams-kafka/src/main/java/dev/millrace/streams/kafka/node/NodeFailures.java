@@ -11,9 +11,9 @@ import org.apache.kafka.streams.errors.internals.FailedProcessingException;
 import org.apache.kafka.streams.processor.TaskId;
 
 /** Translates failures between the engine and Kafka's nodes. The engine retries every KafkaException, so none may leave a node. */
-public final class Failures {
+public final class NodeFailures {
 
-    private Failures() {}
+    private NodeFailures() {}
 
     /** Wraps a failure of the engine in the one type that nodes pass on without calling the user's handler. */
     static TaskMigratedException throughNodes(dev.millrace.streams.errors.StreamsException failure) {

@@ -7,4 +7,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null only in a list of changes, for a deletion
  */
-public record Row(byte[] key, byte @Nullable [] value) {}
+public record ByteRow(byte[] key, byte @Nullable [] value) {}

@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads and decides configs and modes. A scope is a subject, or empty for the registry. */
-public final class Settings {
+public final class ConfigsAndModes {
 
     private final RegistryState state;
     private final Deletion deletion;
 
-    Settings(RegistryState state) {
+    ConfigsAndModes(RegistryState state) {
         this.state = state;
         this.deletion = new Deletion(state);
     }
