@@ -12,8 +12,12 @@ import java.util.TreeSet;
 final class SettingNotices {
 
     /** Settings that parts read while they start or run. */
-    private static final List<String> READ_LATER =
-            List.of(OperatorPolicies.CREATE_TOPIC_POLICY, OperatorPolicies.ALTER_CONFIG_POLICY);
+    private static final List<String> READ_LATER = List.of(
+            OperatorPolicies.CREATE_TOPIC_POLICY,
+            OperatorPolicies.ALTER_CONFIG_POLICY,
+            "max.incremental.fetch.session.cache.slots",
+            "telemetry.max.bytes",
+            "transaction.partition.verification.enable");
 
     private SettingNotices() {}
 

@@ -235,6 +235,16 @@ class BrokerConfigTest {
         assertThat(config.all()).doesNotContainKey(name);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "transaction.partition.verification.enable, false",
+        "max.incremental.fetch.session.cache.slots, 5",
+        "telemetry.max.bytes, 1024"
+    })
+    void has_no_notice_for_a_setting_that_the_running_broker_reads(String name, String value) {
+        assertThat(BrokerConfig.parse(Map.of(name, value)).notices()).isEmpty();
+    }
+
     @Test
     void accepts_settings_with_a_listener_prefix() {
         assertThat(BrokerConfig.parse(Map.of("listener.name.external.ssl.keystore.location", "/k"))
