@@ -100,8 +100,7 @@ public final class Controller implements Decider<MetadataCommand, MetadataEvent>
                 command.id(), epoch, command.incarnation(), command.rack(), List.copyOf(command.endpoints()))));
         if (image.features().isEmpty()) {
             // A new cluster, or one created before features existed. The levels are recorded so that a later release,
-            // which
-            // supports higher ones, keeps them until an operator upgrades.
+            // which supports higher ones, keeps them until an operator upgrades.
             ClusterFeatures.all()
                     .forEach(feature ->
                             decision.event(new MetadataEvent.FeatureLevelChanged(feature.name(), feature.maxLevel())));
@@ -109,8 +108,7 @@ public final class Controller implements Decider<MetadataCommand, MetadataEvent>
         }
         if (before != null && !before.incarnation().equals(command.incarnation())) {
             // A crash of the machine may have lost the end of a log that was not flushed. A new leader epoch lets
-            // consumers detect
-            // that the records at an offset may have changed.
+            // consumers detect that the records at an offset may have changed.
             for (TopicImage topic : image.topics()) {
                 for (PartitionImage partition : topic.partitions()) {
                     if (partition.leader() == command.id()) {
