@@ -24,9 +24,4 @@ public record AlterClientQuotas(
     /** @param error null on success */
     public record Outcome(
             ClientQuotaEntity entity, @Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

@@ -42,9 +42,4 @@ public record AlterConfigs(List<Alteration> resources, boolean validateOnly, Res
      * @param error null on success
      */
     public record Outcome(ConfigResource resource, @Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

@@ -26,9 +26,4 @@ public record AlterScramCredentials(List<Change> changes, ResponseCallback<List<
 
     /** @param error null on success */
     public record Outcome(String user, @Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

@@ -27,9 +27,4 @@ public record CreatePartitions(List<Increase> topics, boolean validateOnly, Resp
      * @param error null on success
      */
     public record Outcome(String name, @Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

@@ -58,9 +58,4 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, Response
             return new Outcome(name, Uuid.ZERO_UUID, -1, (short) -1, Map.of(), error);
         }
     }
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

@@ -25,9 +25,4 @@ public record DeleteTopics(List<Reference> topics, ResponseCallback<List<Outcome
      */
     public record Outcome(
             @Nullable String name, Uuid id, @Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

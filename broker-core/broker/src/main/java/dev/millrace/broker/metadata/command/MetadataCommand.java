@@ -1,6 +1,7 @@
 package dev.millrace.broker.metadata.command;
 
 import dev.millrace.broker.metadata.controller.Controller;
+import dev.millrace.broker.statemachine.ResponseCallback;
 import org.apache.kafka.common.errors.ApiException;
 
 /** A request to the {@link Controller}. */
@@ -17,6 +18,10 @@ public sealed interface MetadataCommand
                 CreateAcls,
                 DeleteAcls {
 
+    ResponseCallback<?> callback();
+
     /** Fails the command's callback: no decision was made, or the decision may have been lost. */
-    void fail(ApiException error);
+    default void fail(ApiException error) {
+        callback().fail(error);
+    }
 }

@@ -4,7 +4,6 @@ import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.statemachine.ResponseCallback;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +17,4 @@ public record RegisterBroker(
         @Nullable String rack,
         List<BrokerImage.Endpoint> endpoints,
         ResponseCallback<Long> callback)
-        implements MetadataCommand {
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
-}
+        implements MetadataCommand {}

@@ -26,9 +26,4 @@ public record UpdateFeatures(List<Change> changes, boolean validateOnly, Respons
 
     /** @param error null on success */
     public record Outcome(@Nullable ApiException error) {}
-
-    @Override
-    public void fail(ApiException error) {
-        callback.fail(error);
-    }
 }

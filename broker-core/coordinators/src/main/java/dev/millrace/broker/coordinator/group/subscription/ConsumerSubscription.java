@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.ConsumerProtocolSubscription;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.Schema;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,10 +95,7 @@ public record ConsumerSubscription(ConsumerProtocolSubscription message, short v
                                         .toList())));
             }
         });
-        ByteBuffer bytes = MessageUtil.toVersionPrefixedByteBuffer(version, assignment);
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(copy);
-        return new Bytes(copy);
+        return new Bytes(Utils.toArray(MessageUtil.toVersionPrefixedByteBuffer(version, assignment)));
     }
 
     /**
