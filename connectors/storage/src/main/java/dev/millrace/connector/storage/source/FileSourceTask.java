@@ -6,12 +6,12 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.Contact;
+import dev.millrace.connector.support.Gauges;
 import dev.millrace.rows.connect.Mirror;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -20,8 +20,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -100,28 +98,15 @@ public abstract class FileSourceTask extends SourceTask {
     }
 
     private void registerMetrics() {
-        try {
-            PluginMetrics metrics = context.pluginMetrics();
-            if (metrics != null) {
-                metrics.addMetric(
-                        metrics.metricName(
-                                "caught-up", "1 when all files are read to their end, else 0.", new LinkedHashMap<>()),
-                        (Gauge<Integer>) (metric, nowMs) -> idle && unconfirmed == null ? 1 : 0);
-                if (unconfirmed != null) {
-                    metrics.addMetric(
-                            metrics.metricName("topics", "The topic of a mirror.", new LinkedHashMap<>()),
-                            (Gauge<String>) (metric, nowMs) -> started(config).topic());
-                }
-                metrics.addMetric(
-                        metrics.metricName(
-                                "records-remaining",
-                                "An estimate of the unread records, or -1.",
-                                new LinkedHashMap<>()),
-                        (Gauge<Long>) (metric, nowMs) -> remainingRecords);
-            }
-        } catch (NoSuchMethodError | NoClassDefFoundError e) {
-            LOG.debug("Workers before Kafka 4.1 have no metrics for plugins");
+        Gauges gauges = Gauges.of(() -> context.pluginMetrics());
+        gauges.add(
+                "caught-up",
+                "1 when all files are read to their end, else 0.",
+                () -> idle && unconfirmed == null ? 1 : 0);
+        if (unconfirmed != null) {
+            gauges.add("topics", "The topic of a mirror.", () -> started(config).topic());
         }
+        gauges.add("records-remaining", "An estimate of the unread records, or -1.", () -> remainingRecords);
     }
 
     @Override
