@@ -12,6 +12,10 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /** A command about the users or ACLs of any cluster. */
 public abstract class AccountsCommand extends BrokerCommand {
 
+    protected AccountsCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
+    }
+
     protected static ClusterAccounts accounts(Survey cluster) {
         return new ClusterAccounts(cluster.client());
     }

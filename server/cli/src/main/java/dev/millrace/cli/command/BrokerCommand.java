@@ -8,6 +8,11 @@ import org.apache.commons.cli.Options;
 
 /** A command that asks the brokers of any cluster. */
 public abstract class BrokerCommand extends ResultCommand {
+
+    protected BrokerCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
+    }
+
     protected abstract Result run(Invocation invocation, Survey cluster) throws Exception;
 
     @Override

@@ -6,18 +6,37 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** A command of {@code millrace}. Stateless: one object serves any number of calls. */
-public interface Command {
+public abstract class Command {
+    private final String name;
+    private final String arguments;
+    private final String description;
 
-    String name();
+    /**
+     * Creates a command with its entry in the help.
+     *
+     * @param arguments those after the options; empty for none
+     * @param description one sentence
+     */
+    protected Command(String name, String arguments, String description) {
+        this.name = name;
+        this.arguments = arguments;
+        this.description = description;
+    }
 
-    /** Returns the arguments after the options, as help shows them; empty for none. */
-    String arguments();
+    public final String name() {
+        return name;
+    }
 
-    /** Returns one sentence for help. */
-    String description();
+    public final String arguments() {
+        return arguments;
+    }
+
+    public final String description() {
+        return description;
+    }
 
     /** Returns a new set of options, since a parser changes it. */
-    Options options();
+    public abstract Options options();
 
     /**
      * Runs the command.
@@ -26,30 +45,30 @@ public interface Command {
      * @throws UsageException when the arguments are wrong
      * @throws Exception any other error; its message is shown
      */
-    int execute(Invocation invocation) throws Exception;
+    public abstract int execute(Invocation invocation) throws Exception;
 
     /** Returns the ACLs that this call needs, for the error if the brokers refuse it. Empty if it can't tell. */
-    default List<Right> neededRights(Invocation invocation) {
+    public List<Right> neededRights(Invocation invocation) {
         return List.of();
     }
 
     /** Returns an option without a value. */
-    static Option flag(String name, String description) {
+    public static Option flag(String name, String description) {
         return Option.builder().longOpt(name).desc(description).get();
     }
 
     /** Returns an option without a value that also has a short name, such as {@code -f}. */
-    static Option flag(char letter, String name, String description) {
+    public static Option flag(char letter, String name, String description) {
         return new Option(String.valueOf(letter), name, false, description);
     }
 
     /** Returns the option of commands that can show their changes first. */
-    static Option dryRun() {
+    public static Option dryRun() {
         return flag("dry-run", "Show the changes, and make none.");
     }
 
     /** Returns an option with a value that also has a short name, such as {@code -n}. */
-    static Option valued(char letter, String name, String value, String description) {
+    public static Option valued(char letter, String name, String value, String description) {
         return Option.builder(String.valueOf(letter))
                 .longOpt(name)
                 .hasArg()
@@ -59,7 +78,7 @@ public interface Command {
     }
 
     /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */
-    static Option valued(String name, String value, String description) {
+    public static Option valued(String name, String value, String description) {
         return Option.builder()
                 .longOpt(name)
                 .hasArg()

@@ -11,6 +11,10 @@ public abstract class RestCommand extends ResultCommand {
     static final String DEFAULT_URL = "http://127.0.0.1:8083";
     static final String DEFAULTS = "Default: MILLRACE_URL, the login file's, or " + DEFAULT_URL + ".";
 
+    protected RestCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
+    }
+
     protected abstract Result run(Invocation invocation, RestClient client) throws Exception;
 
     @Override

@@ -6,7 +6,12 @@ import java.util.List;
 import org.apache.commons.cli.Options;
 
 /** A command that prints its result as text or JSON, and its progress on standard error. Control characters are escaped. */
-public abstract class ResultCommand implements Command {
+public abstract class ResultCommand extends Command {
+
+    protected ResultCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
+    }
+
     protected abstract Options ownOptions();
 
     protected abstract Result run(Invocation invocation) throws Exception;

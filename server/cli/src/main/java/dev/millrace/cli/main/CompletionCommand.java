@@ -12,24 +12,16 @@ import java.util.Optional;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace completion}: prints a shell's completion script. */
-final class CompletionCommand implements Command {
+final class CompletionCommand extends Command {
 
     private static final Duration NAMES_TIMEOUT = Duration.ofSeconds(3);
 
-    @Override
-    public String name() {
-        return "completion";
-    }
-
-    @Override
-    public String arguments() {
-        return "bash|zsh";
-    }
-
-    @Override
-    public String description() {
-        return "Prints the script that completes commands, options, files and names in a shell. For bash, save it as"
-                + " ~/.local/share/bash-completion/completions/millrace; for zsh, as _millrace in a folder of fpath.";
+    CompletionCommand() {
+        super(
+                "completion",
+                "bash|zsh",
+                "Prints the script that completes commands, options, files and names in a shell. For bash, save it as"
+                        + " ~/.local/share/bash-completion/completions/millrace; for zsh, as _millrace in a folder of fpath.");
     }
 
     @Override

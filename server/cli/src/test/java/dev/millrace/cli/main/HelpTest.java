@@ -17,10 +17,9 @@ class HelpTest {
     private final StringWriter out = new StringWriter();
     private final Help help = new Help(new PrintWriter(out, true));
 
-    private record Named(String name, String arguments) implements Command {
-        @Override
-        public String description() {
-            return "Describes " + name + ".";
+    private static final class Named extends Command {
+        Named(String name, String arguments) {
+            super(name, arguments, "Describes " + name + ".");
         }
 
         @Override

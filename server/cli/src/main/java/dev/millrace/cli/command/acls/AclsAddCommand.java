@@ -22,28 +22,17 @@ public final class AclsAddCommand extends AccountsCommand {
     private final AclPermissionType permission;
 
     public AclsAddCommand(AclPermissionType permission) {
+        super(
+                permission == AclPermissionType.ALLOW ? "acls grant" : "acls deny",
+                "USER",
+                permission == AclPermissionType.ALLOW
+                        ? "Allows operations to a user, or to '*' for all users."
+                        : "Forbids operations to a user, whatever other ACLs allow.");
         this.permission = permission;
     }
 
     private boolean allows() {
         return permission == AclPermissionType.ALLOW;
-    }
-
-    @Override
-    public String name() {
-        return allows() ? "acls grant" : "acls deny";
-    }
-
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return allows()
-                ? "Allows operations to a user, or to '*' for all users."
-                : "Forbids operations to a user, whatever other ACLs allow.";
     }
 
     @Override

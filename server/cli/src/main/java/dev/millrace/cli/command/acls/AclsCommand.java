@@ -19,19 +19,9 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 
 /** {@code millrace acls}: lists ACLs. */
 public final class AclsCommand extends AccountsCommand {
-    @Override
-    public String name() {
-        return "acls";
-    }
 
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the ACLs. With a user or a resource: those that apply, also by a prefix or '*'.";
+    public AclsCommand() {
+        super("acls", "", "Lists the ACLs. With a user or a resource: those that apply, also by a prefix or '*'.");
     }
 
     @Override

@@ -24,19 +24,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** {@code millrace acls revoke}: removes ACLs. */
 public final class AclsRevokeCommand extends AccountsCommand {
-    @Override
-    public String name() {
-        return "acls revoke";
-    }
 
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return "Undoes a grant; without operations, all grants on the resources. Asks first.";
+    public AclsRevokeCommand() {
+        super("acls revoke", "USER", "Undoes a grant; without operations, all grants on the resources. Asks first.");
     }
 
     @Override

@@ -20,20 +20,19 @@ import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 
 /** The shared part of the {@code millrace cluster} commands: the choice of the cluster, progress, and the output format. */
-abstract class ClusterCommand implements Command {
+abstract class ClusterCommand extends Command {
 
     /** Not under ./data, which is the log directory of a server without settings. */
     private static final String FOLDER = "cluster-data";
+
+    ClusterCommand(String name, String description) {
+        super(name, "", description);
+    }
 
     abstract Options ownOptions();
 
     abstract Report run(Invocation invocation, Consumer<String> progress)
             throws UsageException, IOException, InterruptedException;
-
-    @Override
-    public final String arguments() {
-        return "";
-    }
 
     @Override
     public final Options options() {

@@ -17,19 +17,15 @@ import org.apache.kafka.common.acl.AclOperation;
 /** {@code millrace cluster rebalance}: spreads the replicas over the brokers. */
 public final class ClusterRebalanceCommand extends ClusterCommand {
 
-    @Override
-    public String name() {
-        return "cluster rebalance";
+    public ClusterRebalanceCommand() {
+        super(
+                "cluster rebalance",
+                "Spreads the replicas and leaders of all topics evenly over the racks and brokers, and waits for the moves.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
-    }
-
-    @Override
-    public String description() {
-        return "Spreads the replicas and leaders of all topics evenly over the racks and brokers, and waits for the moves.";
     }
 
     @Override

@@ -14,19 +14,16 @@ import org.apache.kafka.common.acl.AclOperation;
 
 /** {@code millrace cluster remove}: takes a stopped node out of a cluster. */
 public final class ClusterRemoveCommand extends ClusterCommand {
-    @Override
-    public String name() {
-        return "cluster remove";
+
+    public ClusterRemoveCommand() {
+        super(
+                "cluster remove",
+                "Takes a stopped node without replicas out of the cluster, as a broker and as a voter.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return List.of(Right.onCluster(AclOperation.ALTER), Right.onCluster(AclOperation.ALTER_CONFIGS));
-    }
-
-    @Override
-    public String description() {
-        return "Takes a stopped node without replicas out of the cluster, as a broker and as a voter.";
     }
 
     @Override

@@ -15,14 +15,10 @@ import org.apache.commons.cli.Options;
 /** {@code millrace cluster start}: starts a cluster on this machine. */
 public final class ClusterStartCommand extends ClusterCommand {
 
-    @Override
-    public String name() {
-        return "cluster start";
-    }
-
-    @Override
-    public String description() {
-        return "Starts a cluster on this machine in the background. A later call starts the stopped nodes with their data.";
+    public ClusterStartCommand() {
+        super(
+                "cluster start",
+                "Starts a cluster on this machine in the background. A later call starts the stopped nodes with their data.");
     }
 
     @Override

@@ -14,19 +14,15 @@ import org.apache.kafka.common.acl.AclOperation;
 /** {@code millrace cluster status}: shows the state of a cluster. */
 public final class ClusterStatusCommand extends ClusterCommand {
 
-    @Override
-    public String name() {
-        return "cluster status";
+    public ClusterStatusCommand() {
+        super(
+                "cluster status",
+                "Shows the nodes of a cluster, its active controller, and the state of its partitions.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return List.of(Right.onCluster(AclOperation.DESCRIBE), Right.onCluster(AclOperation.DESCRIBE_CONFIGS));
-    }
-
-    @Override
-    public String description() {
-        return "Shows the nodes of a cluster, its active controller, and the state of its partitions.";
     }
 
     @Override

@@ -11,14 +11,8 @@ import org.apache.commons.cli.Options;
 /** {@code millrace cluster stop}: stops the nodes on this machine. */
 public final class ClusterStopCommand extends ClusterCommand {
 
-    @Override
-    public String name() {
-        return "cluster stop";
-    }
-
-    @Override
-    public String description() {
-        return "Stops the cluster on this machine, or one of its nodes. The data stays.";
+    public ClusterStopCommand() {
+        super("cluster stop", "Stops the cluster on this machine, or one of its nodes. The data stays.");
     }
 
     @Override

@@ -32,19 +32,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace apply}: makes the cluster's connectors equal to the files. */
 public final class ApplyCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "apply";
-    }
 
-    @Override
-    public String arguments() {
-        return "PATH";
-    }
-
-    @Override
-    public String description() {
-        return "Validates all changed connectors, deploys them, and waits until they run." + DeclarationArgument.HELP;
+    public ApplyCommand() {
+        super(
+                "apply",
+                "PATH",
+                "Validates all changed connectors, deploys them, and waits until they run." + DeclarationArgument.HELP);
     }
 
     @Override

@@ -18,19 +18,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace delete}: deletes connectors and whole deployments. */
 public final class DeleteCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "delete";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME...";
-    }
-
-    @Override
-    public String description() {
-        return "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them. A mirror's replication slot is dropped. With --purge, the data of one pipeline or part goes too.";
+    public DeleteCommand() {
+        super(
+                "delete",
+                "NAME...",
+                "Deletes connectors, or whole pipelines. Their offsets and topics stay, and on Millrace rollback restores them. A mirror's replication slot is dropped. With --purge, the data of one pipeline or part goes too.");
     }
 
     @Override

@@ -19,19 +19,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace describe}: shows one connector in detail, or the parts of a deployment. */
 public final class DescribeCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "describe";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
-    }
-
-    @Override
-    public String description() {
-        return "Shows the state, progress and failures of a pipeline's parts, or of a connector's tasks with its config.";
+    public DescribeCommand() {
+        super(
+                "describe",
+                "NAME",
+                "Shows the state, progress and failures of a pipeline's parts, or of a connector's tasks with its config.");
     }
 
     @Override

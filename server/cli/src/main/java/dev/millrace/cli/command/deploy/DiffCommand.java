@@ -16,19 +16,8 @@ import org.apache.commons.cli.Options;
 public final class DiffCommand extends RestCommand {
     private static final int STATUS_DIFFERENT = 3;
 
-    @Override
-    public String name() {
-        return "diff";
-    }
-
-    @Override
-    public String arguments() {
-        return "PATH";
-    }
-
-    @Override
-    public String description() {
-        return "Shows and validates the changes that apply would make." + DeclarationArgument.HELP;
+    public DiffCommand() {
+        super("diff", "PATH", "Shows and validates the changes that apply would make." + DeclarationArgument.HELP);
     }
 
     @Override

@@ -17,19 +17,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace export}: writes the cluster's connectors as files. */
 public final class ExportCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "export";
-    }
 
-    @Override
-    public String arguments() {
-        return "[NAME]...";
-    }
-
-    @Override
-    public String description() {
-        return "Writes these connectors, the parts of these pipelines, or all, as JSON that apply takes. Secrets are written as [hidden].";
+    public ExportCommand() {
+        super(
+                "export",
+                "[NAME]...",
+                "Writes these connectors, the parts of these pipelines, or all, as JSON that apply takes. Secrets are written as [hidden].");
     }
 
     @Override

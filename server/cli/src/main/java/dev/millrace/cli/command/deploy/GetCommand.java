@@ -32,19 +32,11 @@ public final class GetCommand extends RestCommand {
             @Nullable Trouble trouble,
             List<Condition.Warning> warnings) {}
 
-    @Override
-    public String name() {
-        return "get";
-    }
-
-    @Override
-    public String arguments() {
-        return "[NAME]...";
-    }
-
-    @Override
-    public String description() {
-        return "Lists these connectors, the parts of these pipelines, or all, with their states, troubles and warnings.";
+    public GetCommand() {
+        super(
+                "get",
+                "[NAME]...",
+                "Lists these connectors, the parts of these pipelines, or all, with their states, troubles and warnings.");
     }
 
     @Override

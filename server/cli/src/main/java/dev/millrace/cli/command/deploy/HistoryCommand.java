@@ -14,19 +14,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace history}: lists the revisions and saved offsets of a connector, or the rollouts of a deployment. */
 public final class HistoryCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "history";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the rollouts of a pipeline, or the revisions and offset changes of a connector.";
+    public HistoryCommand() {
+        super(
+                "history",
+                "NAME",
+                "Lists the rollouts of a pipeline, or the revisions and offset changes of a connector.");
     }
 
     @Override

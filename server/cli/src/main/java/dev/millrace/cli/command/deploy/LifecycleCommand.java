@@ -23,14 +23,13 @@ abstract class LifecycleCommand extends RestCommand {
     /** The JSON form. */
     record Json(Set<String> accepted, Map<String, String> errors, List<StatusWatch.Observed> connectors) {}
 
+    LifecycleCommand(String name, String description) {
+        super(name, "NAME...", description);
+    }
+
     /** Sends the request for a connector with this target state, and returns the state to wait for. */
     abstract TargetState send(Invocation invocation, RestClient client, String name, TargetState present)
             throws UsageException;
-
-    @Override
-    public final String arguments() {
-        return "NAME...";
-    }
 
     @Override
     protected Options ownOptions() {

@@ -10,14 +10,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace restart}: restarts connectors with their tasks. */
 public final class RestartCommand extends LifecycleCommand {
-    @Override
-    public String name() {
-        return "restart";
-    }
 
-    @Override
-    public String description() {
-        return "Restarts connectors or whole pipelines with their tasks.";
+    public RestartCommand() {
+        super("restart", "Restarts connectors or whole pipelines with their tasks.");
     }
 
     @Override

@@ -22,19 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code millrace rollback}: restores an earlier config or rollout. */
 public final class RollbackCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "rollback";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
-    }
-
-    @Override
-    public String description() {
-        return "Restores the previous rollout of a pipeline, or the previous config of a connector, also after delete.";
+    public RollbackCommand() {
+        super(
+                "rollback",
+                "NAME",
+                "Restores the previous rollout of a pipeline, or the previous config of a connector, also after delete.");
     }
 
     @Override

@@ -10,16 +10,11 @@ public final class TargetStateCommand extends LifecycleCommand {
     private final TargetState target;
 
     public TargetStateCommand(TargetState target) {
+        super(Connectors.verb(target), describe(target));
         this.target = target;
     }
 
-    @Override
-    public String name() {
-        return Connectors.verb(target);
-    }
-
-    @Override
-    public String description() {
+    private static String describe(TargetState target) {
         return switch (target) {
             case PAUSED ->
                 "Pauses connectors or whole pipelines. Their tasks keep their connections, and move no records.";

@@ -16,19 +16,11 @@ import org.apache.commons.cli.Options;
 /** Gives dead letters up. */
 public final class DlqDiscardCommand extends RestCommand {
 
-    @Override
-    public String name() {
-        return "dlq discard";
-    }
-
-    @Override
-    public String arguments() {
-        return "CONNECTOR [ID...]";
-    }
-
-    @Override
-    public String description() {
-        return "Settles these dead letters, or all pending ones, so that no replay delivers them.";
+    public DlqDiscardCommand() {
+        super(
+                "dlq discard",
+                "CONNECTOR [ID...]",
+                "Settles these dead letters, or all pending ones, so that no replay delivers them.");
     }
 
     @Override

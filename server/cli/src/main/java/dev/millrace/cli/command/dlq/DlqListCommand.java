@@ -21,19 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Lists dead letters. */
 public final class DlqListCommand extends RestCommand {
 
-    @Override
-    public String name() {
-        return "dlq list";
-    }
-
-    @Override
-    public String arguments() {
-        return "CONNECTOR";
-    }
-
-    @Override
-    public String description() {
-        return "Lists a connector's or job's dead letters with their errors.";
+    public DlqListCommand() {
+        super("dlq list", "CONNECTOR", "Lists a connector's or job's dead letters with their errors.");
     }
 
     @Override

@@ -16,19 +16,11 @@ import org.apache.commons.cli.Options;
 /** Replays dead letters. */
 public final class DlqReplayCommand extends RestCommand {
 
-    @Override
-    public String name() {
-        return "dlq replay";
-    }
-
-    @Override
-    public String arguments() {
-        return "CONNECTOR [ID...]";
-    }
-
-    @Override
-    public String description() {
-        return "Delivers a connector's pending dead letters again, each once, and skips outdated ones.";
+    public DlqReplayCommand() {
+        super(
+                "dlq replay",
+                "CONNECTOR [ID...]",
+                "Delivers a connector's pending dead letters again, each once, and skips outdated ones.");
     }
 
     @Override

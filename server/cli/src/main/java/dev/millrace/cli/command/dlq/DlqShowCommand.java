@@ -15,19 +15,8 @@ import org.apache.commons.cli.Options;
 /** Prints one dead letter. */
 public final class DlqShowCommand extends RestCommand {
 
-    @Override
-    public String name() {
-        return "dlq show";
-    }
-
-    @Override
-    public String arguments() {
-        return "CONNECTOR ID";
-    }
-
-    @Override
-    public String description() {
-        return "Prints a dead letter: key, value, headers and error.";
+    public DlqShowCommand() {
+        super("dlq show", "CONNECTOR ID", "Prints a dead letter: key, value, headers and error.");
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace docs}: opens the manual in a browser, or writes it as a site. */
-public final class DocsCommand implements Command {
+public final class DocsCommand extends Command {
 
     /** Leads on to the wanted address. The openers of Linux and macOS drop the query and the anchor of a file's URL. */
     private static final String FORWARD = "open.html";
@@ -26,20 +26,12 @@ public final class DocsCommand implements Command {
     /** An opener that still runs after this time is the browser itself. */
     private static final int OPENER_SECONDS = 3;
 
-    @Override
-    public String name() {
-        return "docs";
-    }
-
-    @Override
-    public String arguments() {
-        return "[WORD]...";
-    }
-
-    @Override
-    public String description() {
-        return "Opens the manual in a browser, without a network. Searches for the words, or opens the page that they name,"
-                + " such as guide/mirror.";
+    public DocsCommand() {
+        super(
+                "docs",
+                "[WORD]...",
+                "Opens the manual in a browser, without a network. Searches for the words, or opens the page that they name,"
+                        + " such as guide/mirror.");
     }
 
     @Override

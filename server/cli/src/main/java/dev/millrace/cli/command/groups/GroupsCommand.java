@@ -17,19 +17,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace groups}: lists groups. */
 public final class GroupsCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "groups";
-    }
 
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the groups with their states, members and lag.";
+    public GroupsCommand() {
+        super("groups", "", "Lists the groups with their states, members and lag.");
     }
 
     @Override

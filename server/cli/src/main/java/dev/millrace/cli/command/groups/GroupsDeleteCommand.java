@@ -16,24 +16,14 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace groups delete}: deletes groups. */
 public final class GroupsDeleteCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "groups delete";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME...";
+    public GroupsDeleteCommand() {
+        super("groups delete", "NAME...", "Deletes groups without members, with their offsets.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.DELETE, ResourceType.GROUP);
-    }
-
-    @Override
-    public String description() {
-        return "Deletes groups without members, with their offsets.";
     }
 
     @Override

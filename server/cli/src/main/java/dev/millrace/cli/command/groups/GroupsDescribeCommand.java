@@ -15,24 +15,14 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace groups describe}: shows one group. */
 public final class GroupsDescribeCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "groups describe";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public GroupsDescribeCommand() {
+        super("groups describe", "NAME", "Shows a group's members, and its offset and lag in each partition.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.DESCRIBE, ResourceType.GROUP);
-    }
-
-    @Override
-    public String description() {
-        return "Shows a group's members, and its offset and lag in each partition.";
     }
 
     @Override

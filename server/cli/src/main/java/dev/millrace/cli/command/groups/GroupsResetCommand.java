@@ -19,24 +19,17 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace groups reset}: moves the offsets of a group. */
 public final class GroupsResetCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "groups reset";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public GroupsResetCommand() {
+        super(
+                "groups reset",
+                "NAME",
+                "Moves the offsets of a group without members, and shows how much it replays or skips.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.READ, ResourceType.GROUP);
-    }
-
-    @Override
-    public String description() {
-        return "Moves the offsets of a group without members, and shows how much it replays or skips.";
     }
 
     @Override

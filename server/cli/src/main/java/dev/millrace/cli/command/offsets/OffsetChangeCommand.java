@@ -35,9 +35,8 @@ abstract class OffsetChangeCommand extends RestCommand {
             List<String> notes,
             List<String> errors) {}
 
-    @Override
-    public final String arguments() {
-        return "NAME";
+    OffsetChangeCommand(String name, String description) {
+        super(name, "NAME", description);
     }
 
     @Override

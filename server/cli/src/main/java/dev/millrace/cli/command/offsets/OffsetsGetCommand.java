@@ -14,19 +14,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets get}: shows committed offsets. */
 public final class OffsetsGetCommand extends RestCommand {
-    @Override
-    public String name() {
-        return "offsets get";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
-    }
-
-    @Override
-    public String description() {
-        return "Shows the committed offsets of a connector, and the lag of a sink or job.";
+    public OffsetsGetCommand() {
+        super("offsets get", "NAME", "Shows the committed offsets of a connector, and the lag of a sink or job.");
     }
 
     @Override

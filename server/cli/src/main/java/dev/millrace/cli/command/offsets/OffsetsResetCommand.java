@@ -9,14 +9,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets reset}: removes a connector's offsets. */
 public final class OffsetsResetCommand extends OffsetChangeCommand {
-    @Override
-    public String name() {
-        return "offsets reset";
-    }
 
-    @Override
-    public String description() {
-        return "Removes the offsets of a connector, so that it starts as a new one does.";
+    public OffsetsResetCommand() {
+        super("offsets reset", "Removes the offsets of a connector, so that it starts as a new one does.");
     }
 
     @Override

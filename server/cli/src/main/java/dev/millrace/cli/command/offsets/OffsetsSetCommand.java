@@ -17,14 +17,11 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets set}: moves a connector to other offsets. */
 public final class OffsetsSetCommand extends OffsetChangeCommand {
-    @Override
-    public String name() {
-        return "offsets set";
-    }
 
-    @Override
-    public String description() {
-        return "Moves a connector to other offsets, and shows how much it replays or skips. The connector is stopped meanwhile.";
+    public OffsetsSetCommand() {
+        super(
+                "offsets set",
+                "Moves a connector to other offsets, and shows how much it replays or skips. The connector is stopped meanwhile.");
     }
 
     @Override

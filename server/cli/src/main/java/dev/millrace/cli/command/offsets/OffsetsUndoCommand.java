@@ -9,14 +9,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets undo}: restores the offsets before a change. */
 public final class OffsetsUndoCommand extends OffsetChangeCommand {
-    @Override
-    public String name() {
-        return "offsets undo";
-    }
 
-    @Override
-    public String description() {
-        return "Restores the offsets that a connector had before the last set, reset or undo.";
+    public OffsetsUndoCommand() {
+        super("offsets undo", "Restores the offsets that a connector had before the last set, reset or undo.");
     }
 
     @Override

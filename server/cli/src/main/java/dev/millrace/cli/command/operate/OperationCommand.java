@@ -13,12 +13,13 @@ import org.apache.commons.cli.Options;
 /** {@code millrace verify}, {@code reload} and {@code recompute}. They are named by words, so that the list of commands loads no operation's class. */
 public final class OperationCommand extends RestCommand {
 
-    private final String name;
-    private final String description;
-
     private OperationCommand(String name, String description) {
-        this.name = name;
-        this.description = description;
+        super(
+                name,
+                "NAME [PART]",
+                description
+                        + " NAME is a deployed pipeline or one of its parts. For the data of a run, NAME is the pipeline's file or folder,"
+                        + " such as ./shop, and PART is a name in that file.");
     }
 
     public static Command verify() {
@@ -37,30 +38,13 @@ public final class OperationCommand extends RestCommand {
     }
 
     @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public String arguments() {
-        return "NAME [PART]";
-    }
-
-    @Override
-    public String description() {
-        return description
-                + " NAME is a deployed pipeline or one of its parts. For the data of a run, NAME is the pipeline's file or folder,"
-                + " such as ./shop, and PART is a name in that file.";
-    }
-
-    @Override
     protected Options ownOptions() {
         var options = new Options();
-        if (!name.equals("recompute")) {
+        if (!name().equals("recompute")) {
             options.addOption(
                     Command.valued("table", "NAME", "Only this table. May be given several times. Default: all."));
         }
-        if (name.equals("verify")) {
+        if (name().equals("verify")) {
             options.addOption(Command.flag("repair", "Mend the differences in the targets."));
         }
         options.addOption(
@@ -73,6 +57,6 @@ public final class OperationCommand extends RestCommand {
         return OperationSubject.run(
                 invocation,
                 client,
-                invocation.has("repair") ? Action.REPAIR : Action.valueOf(name.toUpperCase(Locale.ROOT)));
+                invocation.has("repair") ? Action.REPAIR : Action.valueOf(name().toUpperCase(Locale.ROOT)));
     }
 }

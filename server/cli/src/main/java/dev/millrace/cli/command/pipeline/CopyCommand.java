@@ -37,25 +37,17 @@ import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code millrace copy}: runs a pipeline of one source and one sink. */
-public final class CopyCommand implements Command {
+public final class CopyCommand extends Command {
 
     private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(60);
 
-    @Override
-    public String name() {
-        return "copy";
-    }
-
-    @Override
-    public String arguments() {
-        return "FROM TO";
-    }
-
-    @Override
-    public String description() {
-        return "Copies rows exactly once. FROM and TO are CSV, JSON Lines or Parquet files or folders, also as s3://BUCKET/PATH,"
-                + " database files such as shop.db, JDBC URLs or the"
-                + " URLs of Elasticsearch; FROM may be a glob in quotes. The same command again continues the copy.";
+    public CopyCommand() {
+        super(
+                "copy",
+                "FROM TO",
+                "Copies rows exactly once. FROM and TO are CSV, JSON Lines or Parquet files or folders, also as s3://BUCKET/PATH,"
+                        + " database files such as shop.db, JDBC URLs or the"
+                        + " URLs of Elasticsearch; FROM may be a glob in quotes. The same command again continues the copy.");
     }
 
     @Override

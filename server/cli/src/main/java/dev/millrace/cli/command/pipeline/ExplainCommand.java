@@ -50,19 +50,11 @@ public final class ExplainCommand extends ResultCommand {
     /** A body of Kafka Connect's {@code POST /connectors}. The JSON form is a list of them. */
     record Body(String name, Map<String, String> config) {}
 
-    @Override
-    public String name() {
-        return "explain";
-    }
-
-    @Override
-    public String arguments() {
-        return "PIPELINE";
-    }
-
-    @Override
-    public String description() {
-        return "Prints a pipeline with its sources and sinks as plain connectors, the columns of its sources and the plans of its queries; as JSON, for Kafka Connect. With --acls: the least rights that it needs.";
+    public ExplainCommand() {
+        super(
+                "explain",
+                "PIPELINE",
+                "Prints a pipeline with its sources and sinks as plain connectors, the columns of its sources and the plans of its queries; as JSON, for Kafka Connect. With --acls: the least rights that it needs.");
     }
 
     @Override

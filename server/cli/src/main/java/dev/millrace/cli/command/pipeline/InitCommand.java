@@ -16,19 +16,11 @@ import org.apache.commons.cli.Options;
 /** {@code millrace init}: writes a pipeline to begin with. */
 public final class InitCommand extends ResultCommand {
 
-    @Override
-    public String name() {
-        return "init";
-    }
-
-    @Override
-    public String arguments() {
-        return "[FOLDER]";
-    }
-
-    @Override
-    public String description() {
-        return "Writes a working pipeline with sample data, a job in SQL and its test. It overwrites no file. Default: this folder.";
+    public InitCommand() {
+        super(
+                "init",
+                "[FOLDER]",
+                "Writes a working pipeline with sample data, a job in SQL and its test. It overwrites no file. Default: this folder.");
     }
 
     @Override

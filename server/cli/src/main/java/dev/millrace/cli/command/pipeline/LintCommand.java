@@ -36,19 +36,8 @@ public final class LintCommand extends ResultCommand {
     /** The JSON form. */
     record Json(int connectors, long errors, List<Finding> problems) {}
 
-    @Override
-    public String name() {
-        return "lint";
-    }
-
-    @Override
-    public String arguments() {
-        return "PATH";
-    }
-
-    @Override
-    public String description() {
-        return "Checks the names and values of settings without a server." + DeclarationArgument.HELP;
+    public LintCommand() {
+        super("lint", "PATH", "Checks the names and values of settings without a server." + DeclarationArgument.HELP);
     }
 
     @Override

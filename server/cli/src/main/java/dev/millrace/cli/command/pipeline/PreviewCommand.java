@@ -40,20 +40,12 @@ public final class PreviewCommand extends ResultCommand {
     private static final int HEAD_BYTES = 1 << 20;
     private static final Pattern CONNECTOR_KEY = Pattern.compile("connector\\.class|\"config\"");
 
-    @Override
-    public String name() {
-        return "preview";
-    }
-
-    @Override
-    public String arguments() {
-        return "PATH";
-    }
-
-    @Override
-    public String description() {
-        return "Prints the columns and first rows of a CSV, JSON or Parquet file, a database file or a URL. For a connector file or a pipeline,"
-                + " prints a connector's first records after each stage. Commits nothing.";
+    public PreviewCommand() {
+        super(
+                "preview",
+                "PATH",
+                "Prints the columns and first rows of a CSV, JSON or Parquet file, a database file or a URL. For a connector file or a pipeline,"
+                        + " prints a connector's first records after each stage. Commits nothing.");
     }
 
     @Override

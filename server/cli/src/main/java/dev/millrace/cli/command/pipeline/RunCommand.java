@@ -30,24 +30,16 @@ import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code millrace run}: runs a pipeline. */
-public final class RunCommand implements Command {
+public final class RunCommand extends Command {
 
     private static final long SUMMARY_WAIT_S = 5;
 
-    @Override
-    public String name() {
-        return "run";
-    }
-
-    @Override
-    public String arguments() {
-        return "PIPELINE";
-    }
-
-    @Override
-    public String description() {
-        return "Runs a whole pipeline: topics, connectors and jobs, on a broker inside this process or on a cluster. PIPELINE is"
-                + " a pipeline file, or a folder that holds a pipeline.yaml.";
+    public RunCommand() {
+        super(
+                "run",
+                "PIPELINE",
+                "Runs a whole pipeline: topics, connectors and jobs, on a broker inside this process or on a cluster. PIPELINE is"
+                        + " a pipeline file, or a folder that holds a pipeline.yaml.");
     }
 
     @Override

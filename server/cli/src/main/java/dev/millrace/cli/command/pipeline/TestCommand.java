@@ -25,19 +25,8 @@ public final class TestCommand extends ResultCommand {
     /** The JSON form of a test. */
     record Outcome(String name, String where, boolean passed, List<String> differences) {}
 
-    @Override
-    public String name() {
-        return "test";
-    }
-
-    @Override
-    public String arguments() {
-        return "PIPELINE";
-    }
-
-    @Override
-    public String description() {
-        return "Runs a pipeline's tests of its jobs and transforms, without a broker.";
+    public TestCommand() {
+        super("test", "PIPELINE", "Runs a pipeline's tests of its jobs and transforms, without a broker.");
     }
 
     @Override

@@ -23,20 +23,12 @@ import org.apache.commons.cli.Options;
 /** {@code millrace plugin install}: installs a plugin from a Maven repository. */
 public final class PluginInstallCommand extends ResultCommand {
 
-    @Override
-    public String name() {
-        return "plugin install";
-    }
-
-    @Override
-    public String arguments() {
-        return "GROUP:ARTIFACT:VERSION";
-    }
-
-    @Override
-    public String description() {
-        return "Downloads a Connect plugin or a JDBC driver with its dependencies from a Maven repository, checks their"
-                + " checksums, and installs them.";
+    public PluginInstallCommand() {
+        super(
+                "plugin install",
+                "GROUP:ARTIFACT:VERSION",
+                "Downloads a Connect plugin or a JDBC driver with its dependencies from a Maven repository, checks their"
+                        + " checksums, and installs them.");
     }
 
     @Override

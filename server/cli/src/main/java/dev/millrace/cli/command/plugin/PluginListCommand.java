@@ -22,19 +22,11 @@ import org.apache.commons.cli.Options;
 /** {@code millrace plugin list}: lists the plugins on this machine, by folder. */
 public final class PluginListCommand extends ResultCommand {
 
-    @Override
-    public String name() {
-        return "plugin list";
-    }
-
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the bundled and the installed plugins on this machine, with their kinds, versions and folders.";
+    public PluginListCommand() {
+        super(
+                "plugin list",
+                "",
+                "Lists the bundled and the installed plugins on this machine, with their kinds, versions and folders.");
     }
 
     @Override

@@ -23,24 +23,16 @@ import org.apache.kafka.common.resource.ResourceType;
 /** {@code millrace produce}: sends records to a topic. */
 public final class ProduceCommand extends ResultCommand {
 
-    @Override
-    public String name() {
-        return "produce";
-    }
-
-    @Override
-    public String arguments() {
-        return "TOPIC [VALUE]";
+    public ProduceCommand() {
+        super(
+                "produce",
+                "TOPIC [VALUE]",
+                "Sends a value, or a record for each line of a file or of standard input. JSON becomes Avro if the topic has a schema.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.WRITE, ResourceType.TOPIC).subList(0, 1);
-    }
-
-    @Override
-    public String description() {
-        return "Sends a value, or a record for each line of a file or of standard input. JSON becomes Avro if the topic has a schema.";
     }
 
     @Override

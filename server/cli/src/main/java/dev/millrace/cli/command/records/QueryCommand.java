@@ -22,21 +22,13 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /** {@code millrace query}: answers SQL over topics. */
-public final class QueryCommand implements Command {
+public final class QueryCommand extends Command {
 
-    @Override
-    public String name() {
-        return "query";
-    }
-
-    @Override
-    public String arguments() {
-        return "SQL";
-    }
-
-    @Override
-    public String description() {
-        return "Answers a SELECT over topics, once or as they change. It only reads, and computes on this machine.";
+    public QueryCommand() {
+        super(
+                "query",
+                "SQL",
+                "Answers a SELECT over topics, once or as they change. It only reads, and computes on this machine.");
     }
 
     @Override

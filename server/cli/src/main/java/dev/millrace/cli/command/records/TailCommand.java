@@ -18,29 +18,21 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace tail}: prints the records of a topic. */
-public final class TailCommand implements Command {
+public final class TailCommand extends Command {
 
     private static final int LAST = 10;
     private static final int PAGE_SIZE = 5_000;
 
-    @Override
-    public String name() {
-        return "tail";
-    }
-
-    @Override
-    public String arguments() {
-        return "TOPIC";
+    public TailCommand() {
+        super(
+                "tail",
+                "TOPIC",
+                "Prints the last records of a topic, follows it, or searches it. Decodes Avro, JSON, text and numbers.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.READ, ResourceType.TOPIC);
-    }
-
-    @Override
-    public String description() {
-        return "Prints the last records of a topic, follows it, or searches it. Decodes Avro, JSON, text and numbers.";
     }
 
     @Override

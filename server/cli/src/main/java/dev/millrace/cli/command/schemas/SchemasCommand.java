@@ -19,6 +19,10 @@ import org.apache.commons.cli.Options;
 /** A command that calls a schema registry. */
 abstract class SchemasCommand extends ResultCommand {
 
+    SchemasCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
+    }
+
     abstract Result run(Invocation invocation, Subjects subjects) throws UsageException;
 
     @Override

@@ -13,19 +13,11 @@ import org.apache.commons.cli.Options;
 /** {@code millrace schemas compatibility}: shows and sets a compatibility level. */
 public final class SchemasCompatibilityCommand extends SchemasCommand {
 
-    @Override
-    public String name() {
-        return "schemas compatibility";
-    }
-
-    @Override
-    public String arguments() {
-        return "[SUBJECT]";
-    }
-
-    @Override
-    public String description() {
-        return "Shows or sets the compatibility level of a subject, or of the registry.";
+    public SchemasCompatibilityCommand() {
+        super(
+                "schemas compatibility",
+                "[SUBJECT]",
+                "Shows or sets the compatibility level of a subject, or of the registry.");
     }
 
     @Override

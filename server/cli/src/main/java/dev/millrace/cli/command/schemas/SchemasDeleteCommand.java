@@ -14,19 +14,11 @@ public final class SchemasDeleteCommand extends SchemasCommand {
 
     record Deleted(String subject, List<Integer> versions, boolean permanent) {}
 
-    @Override
-    public String name() {
-        return "schemas delete";
-    }
-
-    @Override
-    public String arguments() {
-        return "SUBJECT [VERSION]";
-    }
-
-    @Override
-    public String description() {
-        return "Deletes a subject or one version. Records that were written with it stay readable.";
+    public SchemasDeleteCommand() {
+        super(
+                "schemas delete",
+                "SUBJECT [VERSION]",
+                "Deletes a subject or one version. Records that were written with it stay readable.");
     }
 
     @Override

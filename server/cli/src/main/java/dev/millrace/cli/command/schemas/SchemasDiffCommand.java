@@ -16,19 +16,8 @@ import java.util.stream.Stream;
 /** {@code millrace schemas diff}: compares two versions of a subject. */
 public final class SchemasDiffCommand extends SchemasCommand {
 
-    @Override
-    public String name() {
-        return "schemas diff";
-    }
-
-    @Override
-    public String arguments() {
-        return "SUBJECT [FROM [TO]]";
-    }
-
-    @Override
-    public String description() {
-        return "Compares two versions of a subject, by default the last two.";
+    public SchemasDiffCommand() {
+        super("schemas diff", "SUBJECT [FROM [TO]]", "Compares two versions of a subject, by default the last two.");
     }
 
     @Override

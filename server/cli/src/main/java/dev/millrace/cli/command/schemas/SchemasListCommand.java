@@ -10,31 +10,17 @@ import java.util.List;
 /** {@code millrace schemas list}: lists the subjects. */
 public final class SchemasListCommand extends SchemasCommand {
 
-    private final String name;
-
     /** @param name {@code schemas} alone lists the subjects too */
     public SchemasListCommand(String name) {
-        this.name = name;
+        super(
+                name,
+                name.contains(" ") ? "[TEXT]" : "",
+                "Lists the subjects of a schema registry, with their latest versions."
+                        + (name.contains(" ") ? " TEXT is a part of the name." : ""));
     }
 
     /** A subject with its latest version. */
     record Row(String subject, int version, int id, String type) {}
-
-    @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public String arguments() {
-        return name.contains(" ") ? "[TEXT]" : "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the subjects of a schema registry, with their latest versions."
-                + (arguments().isEmpty() ? "" : " TEXT is a part of the name.");
-    }
 
     @Override
     Result run(Invocation invocation, Subjects subjects) throws UsageException {

@@ -21,19 +21,11 @@ public final class SchemasRegisterCommand extends SchemasCommand {
     /** The result of a dry run. */
     record Checked(boolean compatible, List<String> conflicts) {}
 
-    @Override
-    public String name() {
-        return "schemas register";
-    }
-
-    @Override
-    public String arguments() {
-        return "SUBJECT FILE";
-    }
-
-    @Override
-    public String description() {
-        return "Adds the schema in a file to a subject, unless the subject has it. The file - is standard input.";
+    public SchemasRegisterCommand() {
+        super(
+                "schemas register",
+                "SUBJECT FILE",
+                "Adds the schema in a file to a subject, unless the subject has it. The file - is standard input.");
     }
 
     @Override

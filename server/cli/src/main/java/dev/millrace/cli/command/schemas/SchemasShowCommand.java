@@ -14,19 +14,8 @@ import org.apache.commons.cli.Options;
 /** {@code millrace schemas show}: prints a version of a subject. */
 public final class SchemasShowCommand extends SchemasCommand {
 
-    @Override
-    public String name() {
-        return "schemas show";
-    }
-
-    @Override
-    public String arguments() {
-        return "SUBJECT [VERSION]";
-    }
-
-    @Override
-    public String description() {
-        return "Prints a subject's latest schema, or that of a version.";
+    public SchemasShowCommand() {
+        super("schemas show", "SUBJECT [VERSION]", "Prints a subject's latest schema, or that of a version.");
     }
 
     @Override

@@ -17,19 +17,8 @@ public final class SchemasVersionsCommand extends SchemasCommand {
     /** @param changes the fields that differ from the version before */
     record Row(int version, int id, String type, List<SchemaDifference.FieldChange> changes) {}
 
-    @Override
-    public String name() {
-        return "schemas versions";
-    }
-
-    @Override
-    public String arguments() {
-        return "SUBJECT";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the versions of a subject, with the fields that each one changes.";
+    public SchemasVersionsCommand() {
+        super("schemas versions", "SUBJECT", "Lists the versions of a subject, with the fields that each one changes.");
     }
 
     @Override

@@ -10,19 +10,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace secure client}: makes a client's certificate. */
 public final class SecureClientCommand extends SecureCommand {
-    @Override
-    public String name() {
-        return "secure client";
-    }
 
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return "Makes a certificate with which a client logs in as this user, without a password.";
+    public SecureClientCommand() {
+        super(
+                "secure client",
+                "USER",
+                "Makes a certificate with which a client logs in as this user, without a password.");
     }
 
     @Override

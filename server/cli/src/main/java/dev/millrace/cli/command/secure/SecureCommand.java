@@ -22,12 +22,11 @@ abstract class SecureCommand extends ResultCommand {
     /** The JSON result of a command that writes files. */
     record Written(List<String> files) {}
 
-    abstract Result run(Invocation invocation, SecureFolder folder) throws UsageException, IOException;
-
-    @Override
-    public String arguments() {
-        return "";
+    SecureCommand(String name, String arguments, String description) {
+        super(name, arguments, description);
     }
+
+    abstract Result run(Invocation invocation, SecureFolder folder) throws UsageException, IOException;
 
     @Override
     public final Options options() {

@@ -23,14 +23,11 @@ public final class SecureInitCommand extends SecureCommand {
 
     record Node(int id, List<String> hosts, String settings) {}
 
-    @Override
-    public String name() {
-        return "secure init";
-    }
-
-    @Override
-    public String description() {
-        return "Makes a certificate authority, certificates and settings for the nodes, and the first administrator.";
+    public SecureInitCommand() {
+        super(
+                "secure init",
+                "",
+                "Makes a certificate authority, certificates and settings for the nodes, and the first administrator.");
     }
 
     @Override

@@ -15,19 +15,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace secure node}: makes the folder of a further node. */
 public final class SecureNodeCommand extends SecureCommand {
-    @Override
-    public String name() {
-        return "secure node";
-    }
 
-    @Override
-    public String arguments() {
-        return "HOST,...";
-    }
-
-    @Override
-    public String description() {
-        return "Makes the certificate and the settings of a further broker, after those of the first node.";
+    public SecureNodeCommand() {
+        super(
+                "secure node",
+                "HOST,...",
+                "Makes the certificate and the settings of a further broker, after those of the first node.");
     }
 
     @Override

@@ -17,14 +17,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace secure renew}: replaces the keys and certificates of nodes and clients. */
 public final class SecureRenewCommand extends SecureCommand {
-    @Override
-    public String name() {
-        return "secure renew";
-    }
 
-    @Override
-    public String description() {
-        return "Replaces the keys and certificates of all nodes and clients, or of those named.";
+    public SecureRenewCommand() {
+        super("secure renew", "", "Replaces the keys and certificates of all nodes and clients, or of those named.");
     }
 
     @Override

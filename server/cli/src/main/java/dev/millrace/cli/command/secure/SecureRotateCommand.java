@@ -10,19 +10,12 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace secure rotate}: replaces the certificate authority. */
 public final class SecureRotateCommand extends SecureCommand {
-    @Override
-    public String name() {
-        return "secure rotate";
-    }
 
-    @Override
-    public String arguments() {
-        return "trust|issue|retire";
-    }
-
-    @Override
-    public String description() {
-        return "Replaces the authority in three steps: trust a new one too, issue all certificates with it, retire the old one.";
+    public SecureRotateCommand() {
+        super(
+                "secure rotate",
+                "trust|issue|retire",
+                "Replaces the authority in three steps: trust a new one too, issue all certificates with it, retire the old one.");
     }
 
     @Override

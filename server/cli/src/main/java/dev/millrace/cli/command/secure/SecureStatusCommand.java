@@ -12,14 +12,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace secure status}: lists the certificates of a folder. */
 public final class SecureStatusCommand extends SecureCommand {
-    @Override
-    public String name() {
-        return "secure status";
-    }
 
-    @Override
-    public String description() {
-        return "Lists the certificates in the folder, and when they expire.";
+    public SecureStatusCommand() {
+        super("secure status", "", "Lists the certificates in the folder, and when they expire.");
     }
 
     @Override

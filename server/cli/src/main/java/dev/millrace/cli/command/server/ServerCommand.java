@@ -20,26 +20,18 @@ import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
 
 /** {@code millrace server}: runs a server in the foreground until SIGTERM. */
-public final class ServerCommand implements Command {
+public final class ServerCommand extends Command {
 
     /** Time to close the remaining parts in order when the disk has failed. */
     private static final long ABANDON_MS = 2_000;
 
-    @Override
-    public String name() {
-        return "server";
-    }
-
-    @Override
-    public String arguments() {
-        return "[FILE]";
-    }
-
-    @Override
-    public String description() {
-        return "Runs a node in the foreground: broker, Connect worker and HTTP, until SIGTERM. FILE has its properties; Apache"
-                + " Kafka's server.properties works as it is. Without one: a single node on 127.0.0.1:9092 with its data under"
-                + " ./data.";
+    public ServerCommand() {
+        super(
+                "server",
+                "[FILE]",
+                "Runs a node in the foreground: broker, Connect worker and HTTP, until SIGTERM. FILE has its properties; Apache"
+                        + " Kafka's server.properties works as it is. Without one: a single node on 127.0.0.1:9092 with its data under"
+                        + " ./data.");
     }
 
     @Override

@@ -25,25 +25,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * {@code millrace warm-up}: starts a server on free ports, produces and consumes a few records, and stops; or runs the
  * {@link WarmUpPipeline}. The launcher runs it once for each of its archives, to record the classes that are used.
  */
-public final class WarmUpCommand implements Command {
+public final class WarmUpCommand extends Command {
 
     private static final int RECORDS = 100;
     private static final List<String> FREE_PORTS =
             List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
 
-    @Override
-    public String name() {
-        return "warm-up";
-    }
-
-    @Override
-    public String arguments() {
-        return "FOLDER";
-    }
-
-    @Override
-    public String description() {
-        return "Starts a server with its data in FOLDER, uses it a little, and stops it.";
+    public WarmUpCommand() {
+        super("warm-up", "FOLDER", "Starts a server with its data in FOLDER, uses it a little, and stops it.");
     }
 
     @Override

@@ -23,25 +23,17 @@ import java.util.function.Predicate;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace top}: a live view of topics, groups, connectors and jobs. */
-public final class TopCommand implements Command {
+public final class TopCommand extends Command {
     private static final int INTERVAL_SECONDS = 2;
 
     /** The height of a frame that is printed once. */
     private static final int PRINTED_LINES = 70;
 
-    @Override
-    public String name() {
-        return "top";
-    }
-
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Shows the busiest topics, the groups with the most lag, and connectors and jobs, until q. Into a pipe it prints one frame.";
+    public TopCommand() {
+        super(
+                "top",
+                "",
+                "Shows the busiest topics, the groups with the most lag, and connectors and jobs, until q. Into a pipe it prints one frame.");
     }
 
     @Override

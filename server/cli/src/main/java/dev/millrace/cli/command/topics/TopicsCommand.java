@@ -16,19 +16,9 @@ import org.apache.commons.cli.Options;
 
 /** {@code millrace topics}: lists topics. */
 public final class TopicsCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics";
-    }
 
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the topics with their partitions, records, sizes and rates.";
+    public TopicsCommand() {
+        super("topics", "", "Lists the topics with their partitions, records, sizes and rates.");
     }
 
     @Override

@@ -17,24 +17,14 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics configure}: changes the settings of a topic. */
 public final class TopicsConfigureCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics configure";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public TopicsConfigureCommand() {
+        super("topics configure", "NAME", "Changes settings of a topic, all or none.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC);
-    }
-
-    @Override
-    public String description() {
-        return "Changes settings of a topic, all or none.";
     }
 
     @Override

@@ -17,24 +17,14 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics create}: creates a topic. */
 public final class TopicsCreateCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics create";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public TopicsCreateCommand() {
+        super("topics create", "NAME", "Creates a topic.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.CREATE, ResourceType.TOPIC);
-    }
-
-    @Override
-    public String description() {
-        return "Creates a topic.";
     }
 
     @Override

@@ -20,14 +20,12 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics delete}: deletes topics. */
 public final class TopicsDeleteCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics delete";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME...";
+    public TopicsDeleteCommand() {
+        super(
+                "topics delete",
+                "NAME...",
+                "Deletes topics with their records for good. A name with * or ? is a pattern, and asks first.");
     }
 
     @Override
@@ -35,11 +33,6 @@ public final class TopicsDeleteCommand extends BrokerCommand {
         return invocation.onArguments(AclOperation.DELETE, ResourceType.TOPIC).stream()
                 .filter(right -> !TopicPatterns.isPattern(right.name()))
                 .toList();
-    }
-
-    @Override
-    public String description() {
-        return "Deletes topics with their records for good. A name with * or ? is a pattern, and asks first.";
     }
 
     @Override

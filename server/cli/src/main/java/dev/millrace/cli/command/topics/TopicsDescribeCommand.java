@@ -22,14 +22,12 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics describe}: shows one topic. */
 public final class TopicsDescribeCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics describe";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public TopicsDescribeCommand() {
+        super(
+                "topics describe",
+                "NAME",
+                "Shows a topic's partitions, its changed settings, and its groups with their lag.");
     }
 
     @Override
@@ -37,11 +35,6 @@ public final class TopicsDescribeCommand extends BrokerCommand {
         return Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
                 .flatMap(operation -> invocation.onArguments(operation, ResourceType.TOPIC).stream())
                 .toList();
-    }
-
-    @Override
-    public String description() {
-        return "Shows a topic's partitions, its changed settings, and its groups with their lag.";
     }
 
     @Override

@@ -16,24 +16,17 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics empty}: deletes the records of a topic. */
 public final class TopicsEmptyCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics empty";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public TopicsEmptyCommand() {
+        super(
+                "topics empty",
+                "NAME",
+                "Deletes all records of a topic for good. Its settings stay, and its offsets continue.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.DELETE, ResourceType.TOPIC);
-    }
-
-    @Override
-    public String description() {
-        return "Deletes all records of a topic for good. Its settings stay, and its offsets continue.";
     }
 
     @Override

@@ -16,24 +16,17 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** {@code millrace topics grow}: adds partitions. */
 public final class TopicsGrowCommand extends BrokerCommand {
-    @Override
-    public String name() {
-        return "topics grow";
-    }
 
-    @Override
-    public String arguments() {
-        return "NAME";
+    public TopicsGrowCommand() {
+        super(
+                "topics grow",
+                "NAME",
+                "Adds partitions to a topic. A key's new records may then go to another partition than its old ones.");
     }
 
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.ALTER, ResourceType.TOPIC);
-    }
-
-    @Override
-    public String description() {
-        return "Adds partitions to a topic. A key's new records may then go to another partition than its old ones.";
     }
 
     @Override

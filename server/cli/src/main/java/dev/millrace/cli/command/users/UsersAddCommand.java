@@ -23,19 +23,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** {@code millrace users add}: adds a user with a password. */
 public final class UsersAddCommand extends AccountsCommand {
-    @Override
-    public String name() {
-        return "users add";
-    }
 
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return "Adds a user, and asks for a password. 'millrace acls grant' gives rights.";
+    public UsersAddCommand() {
+        super("users add", "USER", "Adds a user, and asks for a password. 'millrace acls grant' gives rights.");
     }
 
     @Override

@@ -22,19 +22,8 @@ public final class UsersCommand extends AccountsCommand {
     /** @param mechanisms empty for a user without a password in the cluster */
     record User(String name, @Nullable String role, List<String> mechanisms, int acls) {}
 
-    @Override
-    public String name() {
-        return "users";
-    }
-
-    @Override
-    public String arguments() {
-        return "";
-    }
-
-    @Override
-    public String description() {
-        return "Lists the users that have a password or an ACL, with their roles.";
+    public UsersCommand() {
+        super("users", "", "Lists the users that have a password or an ACL, with their roles.");
     }
 
     @Override

@@ -18,19 +18,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** {@code millrace users password}: changes a password. */
 public final class UsersPasswordCommand extends AccountsCommand {
-    @Override
-    public String name() {
-        return "users password";
-    }
 
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return "Asks for a user's new password. The old one opens no further connection.";
+    public UsersPasswordCommand() {
+        super("users password", "USER", "Asks for a user's new password. The old one opens no further connection.");
     }
 
     @Override

@@ -22,19 +22,8 @@ public final class UsersRemoveCommand extends AccountsCommand {
 
     record Removed(String name, List<AclText.Entry> acls) {}
 
-    @Override
-    public String name() {
-        return "users remove";
-    }
-
-    @Override
-    public String arguments() {
-        return "USER";
-    }
-
-    @Override
-    public String description() {
-        return "Removes a user's password, role and ACLs. Asks first.";
+    public UsersRemoveCommand() {
+        super("users remove", "USER", "Removes a user's password, role and ACLs. Asks first.");
     }
 
     @Override

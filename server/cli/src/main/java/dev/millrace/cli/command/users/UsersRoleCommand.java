@@ -23,19 +23,11 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 public final class UsersRoleCommand extends AccountsCommand {
     static final String NONE = "none";
 
-    @Override
-    public String name() {
-        return "users role";
-    }
-
-    @Override
-    public String arguments() {
-        return "USER look|operate|administer|none";
-    }
-
-    @Override
-    public String description() {
-        return "Sets a user's role for the console and REST. No role gives rights to records.";
+    public UsersRoleCommand() {
+        super(
+                "users role",
+                "USER look|operate|administer|none",
+                "Sets a user's role for the console and REST. No role gives rights to records.");
     }
 
     @Override
