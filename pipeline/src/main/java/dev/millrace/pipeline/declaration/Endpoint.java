@@ -18,6 +18,11 @@ public record Endpoint(
         return place.name();
     }
 
+    /** Returns whether a layout, whose settings are in {@link #config}, takes the place of detection. */
+    public boolean hasLayout() {
+        return at("layout").exists();
+    }
+
     /** Returns the place of one of its keys. */
     public Place at(String key) {
         return place.child(key);

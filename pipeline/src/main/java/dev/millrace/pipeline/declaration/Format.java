@@ -13,7 +13,9 @@ public enum Format {
     UNSET(""),
     AVRO("avro"),
     /** Plain JSON, with its schema in a header. */
-    JSON("json");
+    JSON("json"),
+    /** The same for values. Keys are plain text, as many programs for Kafka expect. */
+    JSON_TEXT_KEYS("json-text-keys");
 
     private static final List<String> CONVERTERS = List.of(WorkerConfig.KEY_CONVERTER, WorkerConfig.VALUE_CONVERTER);
 
@@ -33,12 +35,16 @@ public enum Format {
                 return format;
             }
         }
-        throw entry.place().error("'" + value + "' is neither avro nor json");
+        throw entry.place().error("'" + value + "' is no format: choose avro, json or json-text-keys");
     }
 
     /** Returns the value in a file; empty for {@link #UNSET}. */
     public String text() {
         return text;
+    }
+
+    public boolean isJson() {
+        return this == JSON || this == JSON_TEXT_KEYS;
     }
 
     /**
@@ -47,10 +53,13 @@ public enum Format {
      * @param registryUrl the pipeline's schema registry; null for the worker's
      */
     public void applyTo(Map<String, String> config, @Nullable String registryUrl) {
+        if (this == JSON_TEXT_KEYS) {
+            config.putIfAbsent(WorkerConfig.KEY_CONVERTER, "org.apache.kafka.connect.storage.StringConverter");
+        }
         for (String converter : CONVERTERS) {
             if (this == AVRO) {
                 config.putIfAbsent(converter, DefaultRegistry.AVRO_CONVERTER);
-            } else if (this == JSON && config.get(converter) == null) {
+            } else if (isJson() && config.get(converter) == null) {
                 config.put(converter, "org.apache.kafka.connect.json.JsonConverter");
                 config.putIfAbsent(converter + ".schemas.enable", "false");
                 // Only the schema tells a date from a timestamp, and names the unit.

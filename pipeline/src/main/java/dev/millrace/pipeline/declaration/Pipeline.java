@@ -57,13 +57,15 @@ public record Pipeline(
      * The sections {@code sources:} and {@code sinks:}.
      *
      * @param registryUrl the pipeline's schema registry; null for the worker's
+     * @param connectorPrefix begins the names of their connectors; null for the pipeline's name and a dash
      */
     public record ShortForm(
             List<Source> sources,
             List<Sink> sinks,
-            @Nullable String registryUrl) {
+            @Nullable String registryUrl,
+            @Nullable String connectorPrefix) {
 
-        public static final ShortForm NONE = new ShortForm(List.of(), List.of(), null);
+        public static final ShortForm NONE = new ShortForm(List.of(), List.of(), null, null);
 
         public boolean isEmpty() {
             return sources.isEmpty() && sinks.isEmpty();

@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 enum PipelineKeys {
     FILE(
             "{name: orders}",
-            "name description variables finite parallelism format schema.registry.url classpath topics sources connectors jobs"
-                    + " sinks errors notify show tests"),
+            "name description variables finite parallelism format schema.registry.url connector.prefix classpath topics"
+                    + " sources connectors jobs sinks errors notify show tests"),
     TOPIC("{partitions: 4}", "partitions replication.factor config"),
     SOURCE(
             "{path: orders.csv}",
-            "path url type topic tables key follow mirror every cursor where select config run.if run.unless"),
+            "path url type layout topic tables key follow mirror every cursor where select config run.if run.unless"),
     SINK("{url: \"jdbc:sqlite:report.db\"}", "path url type from table where select config run.if run.unless"),
     JOB("{source: Sales.java}", "sql grace source class instances config settings"),
     ERRORS("{tolerance: all}", "tolerance dead.letter.topics"),

@@ -43,7 +43,7 @@ final class Sections {
         Map<String, Map<String, String>> connectors = connectors(format, registryUrl);
         int parallelism = Objects.requireNonNullElse(root.get("parallelism").positive(Pipeline.Parallelism.MAX), 1L)
                 .intValue();
-        var shortForm = new Pipeline.ShortForm(sources(), sinks(), registryUrl);
+        var shortForm = new Pipeline.ShortForm(sources(), sinks(), registryUrl, connectorPrefix());
         var pipeline = new Pipeline(
                 name,
                 directory,
@@ -70,6 +70,15 @@ final class Sections {
                     root.place().at() + ": nothing to run: declare sources: and sinks:, connectors:, jobs: or topics:");
         }
         return pipeline;
+    }
+
+    private @Nullable String connectorPrefix() {
+        Entry entry = root.get("connector.prefix");
+        String prefix = entry.text();
+        if (prefix != null && !prefix.isEmpty()) {
+            TopicNames.requirePart(prefix, entry.place().at() + ": connector.prefix: '" + prefix + "'");
+        }
+        return prefix;
     }
 
     private Map<String, Pipeline.Topic> topics() {
@@ -99,7 +108,7 @@ final class Sections {
         for (Entry connector : parts("connectors", "{orders: {connector.class: NAME}}")) {
             connector.entries("{connector.class: NAME}");
             if (runs(connector)) {
-                Map<String, String> config = withLayout(connector);
+                Map<String, String> config = withLayout(connector, connector.get(LAYOUT));
                 config.remove(CONDITION);
                 config.remove(NEGATED_CONDITION);
                 config.put("name", connector.name());
@@ -151,6 +160,8 @@ final class Sections {
         for (Entry field : part.get("select").entries("{total: value.count * value.price}")) {
             select.put(field.name(), field.requiredText("write an expression, such as value.count * 2"));
         }
+        Entry config = part.get("config");
+        Entry layout = (config.get(LAYOUT).isAbsent() ? part : config).get(LAYOUT);
         return new Endpoint(
                 part.place(),
                 part.get("path").texts(),
@@ -158,7 +169,7 @@ final class Sections {
                 part.get("type").word(),
                 part.get("where").word(),
                 Collections.unmodifiableMap(select),
-                Collections.unmodifiableMap(withLayout(part.get("config"))));
+                Collections.unmodifiableMap(withLayout(config, layout)));
     }
 
     private Map<String, Pipeline.Job> jobs(@Nullable String registryUrl, int parallelism) {
@@ -277,14 +288,13 @@ final class Sections {
                 && part.get(NEGATED_CONDITION).word() == null;
     }
 
-    /** Returns settings over those of the layout that they name. A layout for another format may replace the connector. */
-    private Map<String, String> withLayout(Entry settings) {
+    /** Returns settings over those of a layout, which may be absent. A layout for another format may replace the connector. */
+    private Map<String, String> withLayout(Entry settings, Entry named) {
         Map<String, String> own = settings.settings();
-        String layout = own.remove(LAYOUT);
-        Map<String, String> complete = new LinkedHashMap<>(
-                layout == null
-                        ? Map.of()
-                        : layouts.read(layout, settings.get(LAYOUT).place(), variables));
+        own.remove(LAYOUT);
+        String layout = named.text();
+        Map<String, String> complete =
+                new LinkedHashMap<>(layout == null ? Map.of() : layouts.read(layout, named.place(), variables));
         String connector = complete.remove("layout.connector.class");
         complete.putAll(own);
         if (connector != null) {

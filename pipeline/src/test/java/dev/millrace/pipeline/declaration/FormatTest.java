@@ -59,6 +59,15 @@ class FormatTest {
     }
 
     @Test
+    void json_with_text_keys_differs_from_json_in_the_key_alone() throws IOException {
+        assertThat(resolve("format: json-text-keys").connectors().get("plain"))
+                .containsEntry("key.converter", "org.apache.kafka.connect.storage.StringConverter")
+                .containsEntry("value.converter", "org.apache.kafka.connect.json.JsonConverter")
+                .containsEntry("value.converter.schemas.enable", "false")
+                .doesNotContainKey("key.converter.schemas.enable");
+    }
+
+    @Test
     void the_registry_of_the_file_reaches_avro_converters_and_jobs_that_name_none() throws IOException {
         Pipeline pipeline = resolve("format: avro\nschema.registry.url: http://other");
 
@@ -76,7 +85,8 @@ class FormatTest {
     void another_format_is_refused_with_its_line() {
         assertThatThrownBy(() -> resolve("format: protobuf"))
                 .isInstanceOf(PipelineException.class)
-                .hasMessageEndingWith("pipeline.yaml:8: format: 'protobuf' is neither avro nor json");
+                .hasMessageEndingWith(
+                        "pipeline.yaml:8: format: 'protobuf' is no format: choose avro, json or json-text-keys");
     }
 
     private Pipeline resolve(String keys) throws IOException {

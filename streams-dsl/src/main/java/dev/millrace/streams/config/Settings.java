@@ -192,7 +192,7 @@ public record Settings(
                     "connect-json",
                     ConfigDef.ValidString.in(Format.names()),
                     Importance.MEDIUM,
-                    "Format of output topics without a serde: avro, json, or connect-json for JSON in Connect's envelope.")
+                    "Format of output topics without a serde: avro, json, json-text-keys, or connect-json for JSON in Connect's envelope.")
             .define(
                     DEFAULT_KEY_SERDE,
                     ConfigDef.Type.CLASS,

@@ -155,6 +155,12 @@ public interface KStream<K, V> {
     void to(String topic, Produced<K, V> produced);
 
     /**
+     * Writes the records to an existing topic as they were read: with their bytes and headers, and so with the fields that
+     * {@code V} lacks. Only {@code filter}, {@code split}, {@code merge} and {@code peek} may come before it.
+     */
+    void copyTo(String topic);
+
+    /**
      * Writes to an internal topic and reads it back, so that equal keys are on one partition. Records with a null key are
      * dropped and counted.
      */

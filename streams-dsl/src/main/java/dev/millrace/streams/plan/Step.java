@@ -32,23 +32,28 @@ public sealed interface Step
             @Nullable TimestampExtractor timestampExtractor)
             implements Step {}
 
-    /**
-     * Writes to a topic.
-     *
-     * @param messages whether the values are messages between operators, which have their own bytes and partitions
-     */
+    /** Writes to a topic. */
     record Sink(
             String topic,
             @Nullable Serde<?> keySerde,
             @Nullable Serde<?> valueSerde,
-            boolean messages) implements Step {
+            Content content) implements Step {
+
+        public enum Content {
+            /** Keys and values, with the serdes. */
+            VALUES,
+            /** Messages between operators, which have their own bytes and partitions. */
+            MESSAGES,
+            /** The bytes that the task has read. */
+            INPUT
+        }
 
         public Sink(String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-            this(topic, keySerde, valueSerde, false);
+            this(topic, keySerde, valueSerde, Content.VALUES);
         }
 
         public static Sink ofMessages(String topic) {
-            return new Sink(topic, Serdes.ByteArray(), Serdes.ByteArray(), true);
+            return new Sink(topic, Serdes.ByteArray(), Serdes.ByteArray(), Content.MESSAGES);
         }
     }
 

@@ -67,13 +67,12 @@ record OperatorFactory(NodeSetup setup, TaskContext context, TaskBlueprint bluep
 
     private Operator sink(Step.Sink sink) {
         String topic = blueprint.topics().physical(sink.topic());
-        return sink.messages()
-                ? new MessageSinkOperator(setup, context, topic)
-                : new SinkOperator(
-                        setup,
-                        context,
-                        topic,
-                        serdes.ofSink(sink, repartitionTopics().containsKey(sink.topic())));
+        boolean internal = repartitionTopics().containsKey(sink.topic());
+        return switch (sink.content()) {
+            case VALUES -> new SinkOperator(setup, context, topic, serdes.ofSink(sink, internal));
+            case MESSAGES -> new MessageSinkOperator(setup, context, topic);
+            case INPUT -> new CopySinkOperator(setup, context, topic);
+        };
     }
 
     private boolean keepsNullKeys(String topic) {

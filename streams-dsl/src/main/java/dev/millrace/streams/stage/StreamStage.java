@@ -33,6 +33,7 @@ import dev.millrace.streams.processor.ProcessorSupplier;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the operators of a stream. */
@@ -151,6 +152,28 @@ class StreamStage<K, V> implements KStream<K, V> {
         Serde<?> keys = Options.or(produced.keySerde(), keySerde);
         Serde<?> values = Options.or(produced.valueSerde(), valueSerde);
         graph.add(name, new Step.Sink(topic, keys, values), node);
+    }
+
+    @Override
+    public void copyTo(String topic) {
+        if (!node.lineage().stream().allMatch(this::keepsInput)) {
+            throw new TopologyException("The records for '" + topic + "' are not those of an input topic any more: "
+                    + "call copyTo after filter, split, merge and peek only, or write them with to.");
+        }
+        add(
+                "KSTREAM-SINK-",
+                null,
+                new Step.Sink(topic, Serdes.ByteArray(), Serdes.ByteArray(), Step.Sink.Content.INPUT));
+    }
+
+    private boolean keepsInput(PlanNode upstream) {
+        Step step = upstream.step();
+        return step instanceof Step.Source
+                ? graph.beforeRepartition(upstream) == null
+                : step instanceof StreamStep.Filter
+                        || step instanceof StreamStep.Split
+                        || step instanceof StreamStep.PassThrough
+                        || step instanceof StreamStep.Peek;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.kstream.Consumed;
@@ -56,6 +57,51 @@ class SinkOperatorTest {
 
             assertThat(headersOf(driver, "in")).hasSize(2);
             assertThat(headersOf(driver, "out")).isEmpty();
+        }
+    }
+
+    record Amount(long cents) {}
+
+    @Test
+    void a_copy_has_the_bytes_and_headers_that_were_read() {
+        var builder = new StreamsBuilder();
+        builder.stream("in", Amount.class)
+                .filter((key, amount) -> amount.cents() > 1)
+                .copyTo("out");
+        String large = "{ \"cents\": 2, \"more\": [1.50] }";
+        Headers headers = new RecordHeaders().add("trace", new byte[1]);
+
+        try (var driver = new TopologyDriver(builder.build(), Map.of(), 1)) {
+            var in = driver.createInputTopic("in", TEXT.serializer(), TEXT.serializer());
+            in.pipeInput("j", "{\"cents\":1}");
+            in.pipeInput(new TestRecord<>("\"k\"", large, headers, 7));
+
+            assertThat(driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
+                            .readRecordsToList())
+                    .containsExactly(new TestRecord<>("\"k\"", large, headers, 7));
+        }
+    }
+
+    @Test
+    void a_copy_is_refused_after_a_change_or_a_repartition_topic() {
+        KStream<String, Amount> in = new StreamsBuilder().stream("in", Amount.class);
+
+        assertThatThrownBy(() -> in.mapValues(Amount::cents).copyTo("out")).hasMessageContaining("write them with to");
+        assertThatThrownBy(() -> in.repartition().copyTo("out")).hasMessageContaining("write them with to");
+    }
+
+    @Test
+    void json_with_text_keys_has_no_quotes_around_a_key() {
+        var builder = new StreamsBuilder();
+        builder.stream("in", Amount.class).to("out");
+
+        try (var driver = new TopologyDriver(builder.build(), Map.of("format", "json-text-keys"), 1)) {
+            driver.createInputTopic("in", TEXT.serializer(), TEXT.serializer()).pipeInput("größe#1", "{\"cents\":1}");
+
+            var written = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
+                    .readRecord();
+            assertThat(written.key()).isEqualTo("größe#1");
+            assertThat(written.value()).isEqualTo("{\"cents\":1}");
         }
     }
 

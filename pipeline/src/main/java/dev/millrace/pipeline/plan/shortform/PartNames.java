@@ -6,14 +6,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Names the parts of a pipeline on the workers. */
 final class PartNames {
 
     private PartNames() {}
 
+    /** Returns the name of a source's or sink's connector. */
     static String onWorkers(Pipeline pipeline, String part) {
-        return pipeline.name() + "-" + part;
+        return Objects.requireNonNullElse(pipeline.shortForm().connectorPrefix(), pipeline.name() + "-") + part;
     }
 
     /** Refuses two parts that the workers, or the output of a run, could not tell apart. */
@@ -28,12 +30,16 @@ final class PartNames {
                 .forEach(source -> parts.add(source.endpoint().place()));
         pipeline.jobs().keySet().forEach(job -> parts.add(pipeline.places().place("jobs", job)));
         pipeline.shortForm().sinks().forEach(sink -> parts.add(sink.endpoint().place()));
+        Map<String, Place> connectors = new HashMap<>(names);
         for (Place part : parts) {
-            Place other = names.getOrDefault(onWorkers(pipeline, part.name()), names.get(part.name()));
+            boolean isJob = part.path().get(0).equals("jobs");
+            String connector = isJob ? pipeline.name() + "-" + part.name() : onWorkers(pipeline, part.name());
+            Place other = connectors.getOrDefault(connector, names.getOrDefault(connector, names.get(part.name())));
             if (other != null) {
                 throw part.error("its name is taken by " + other + ": rename one of them");
             }
             names.put(part.name(), part);
+            connectors.put(connector, part);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,24 @@ class ShortFormTest {
             """)
     void a_pipeline_ends_unless_a_source_follows(String keys, boolean finite) throws IOException {
         assertThat(expand("{" + keys + "}").finite()).isEqualTo(finite);
+    }
+
+    @Test
+    void a_prefix_begins_the_names_of_connectors() throws IOException {
+        String parts = "sources: {in: {path: in.csv}}\nsinks: {out: {path: out}}\nconnector.prefix: ";
+
+        assertThat(expand(parts + "''").connectors()).containsOnlyKeys("in", "out");
+        assertThat(expand(parts + "eu.").connectors()).containsOnlyKeys("eu.in", "eu.out");
+    }
+
+    @Test
+    void a_layout_takes_the_place_of_detection() throws IOException {
+        Path layout = Files.writeString(folder.resolve("plain.yaml"), "fields: id,text");
+
+        assertThat(config("in", "sources: {in: {path: in, key: id, layout: '" + layout + "'}}"))
+                .containsEntry("fields", "id,text")
+                .containsEntry("key.fields", "id")
+                .doesNotContainKeys("schema.generation.enabled", "csv.null.field.indicator", "input.file.pattern");
     }
 
     @Nested

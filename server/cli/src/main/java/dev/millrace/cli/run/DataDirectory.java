@@ -213,7 +213,9 @@ final class DataDirectory implements AutoCloseable {
                 Files.writeString(note, format.text());
             }
             String earlier = Files.exists(note) ? Files.readString(note) : "";
-            if (!earlier.equals(format.text())) {
+            // Connectors that name their converters write this format without the key, and may move to the short form.
+            boolean takesOver = earlier.isEmpty() && format == Format.JSON_TEXT_KEYS;
+            if (!earlier.equals(format.text()) && !takesOver) {
                 throw new UserError("the topics of the data folder " + directory + " were written " + with(earlier)
                         + ", and the pipeline runs " + with(format.text()) + ": restore the format, or "
                         + (holdsTopics

@@ -123,6 +123,19 @@ class DataDirectoryTest {
     }
 
     @Test
+    void json_with_text_keys_continues_only_a_folder_without_a_format() {
+        try (DataDirectory unset = DataDirectory.open(folder.resolve("unset"), false);
+                DataDirectory json = DataDirectory.open(folder.resolve("json"), false)) {
+            unset.requireFormat(Format.UNSET);
+            json.requireFormat(Format.JSON);
+
+            unset.requireFormat(Format.JSON_TEXT_KEYS);
+            assertThatThrownBy(() -> json.requireFormat(Format.JSON_TEXT_KEYS))
+                    .hasMessageContaining("with format: json,");
+        }
+    }
+
+    @Test
     void topics_on_a_cluster_keep_their_format_too() {
         try (DataDirectory held = DataDirectory.open(folder.resolve("data"), false)) {
             held.requireFormat(Format.UNSET);

@@ -6,6 +6,7 @@ import dev.millrace.streams.record.DeclaredType;
 import dev.millrace.streams.record.json.JsonPayloadWriter;
 import dev.millrace.streams.record.mapping.RuntimeTypes;
 import dev.millrace.streams.record.mapping.Shape;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,9 @@ final class RecordSerializer<T> implements Serializer<T> {
     }
 
     private Encoder create(Use use) {
+        if (isKey && format.format() == Format.JSON_TEXT_KEYS && use.type.raw() == String.class) {
+            return (value, headers) -> ((String) value).getBytes(StandardCharsets.UTF_8);
+        }
         Shape shape = shapes.apply(use.type);
         if (format.format() == Format.AVRO) {
             Function<Object, byte[]> avro = format.avro().encoder(use.topic, shape, isKey);

@@ -44,7 +44,7 @@ public final class TopicFormat {
 
     /** Returns whether readers may lack the schema, so that times are written as text. */
     public boolean isReadable() {
-        return format == Format.JSON;
+        return format == Format.JSON || format == Format.JSON_TEXT_KEYS;
     }
 
     Format format() {

@@ -52,14 +52,11 @@ record FileSource(FileFormat format) implements SourceType {
         draft.set(
                 PATH, FilePath.resolved(draft).stream().map(FileSource::escape).collect(Collectors.joining(",")), path);
         draft.set("topic", source.topicName(), endpoint.at("topic"));
-        if (format == FileFormat.CSV) {
-            translateCsv(source, draft);
-        } else {
-            draft.set(RECURSIVE, "true");
+        if (format != FileFormat.CSV || endpoint.hasLayout()) {
             source.key().forEach(column -> draft.add("key.fields", column, endpoint.at("key")));
         }
-        if (format != FileFormat.PARQUET && !draft.isGiven("fields") && !draft.isGiven("value.schema")) {
-            draft.set(FOLDER_FIELDS, "true");
+        if (!endpoint.hasLayout()) {
+            detect(source, draft);
         }
         if (source.follow() != null) {
             draft.set(FOLLOW, source.follow().toString(), endpoint.at("follow"));
@@ -68,6 +65,17 @@ record FileSource(FileFormat format) implements SourceType {
             draft.set("empty.poll.wait.ms", "5000"); // Each listing has a price.
         }
         draft.set("exactly.once.support", "required");
+    }
+
+    private void detect(Source source, Draft draft) {
+        if (format == FileFormat.CSV) {
+            translateCsv(source, draft);
+        } else {
+            draft.set(RECURSIVE, "true");
+        }
+        if (format != FileFormat.PARQUET && !draft.isGiven("fields") && !draft.isGiven("value.schema")) {
+            draft.set(FOLDER_FIELDS, "true");
+        }
     }
 
     /** An empty cell is null. */

@@ -118,6 +118,9 @@ public final class Types {
                     .reduce((first, next) -> sameType(first, next, endpoint.at("path")))
                     .orElseThrow();
         }
+        if (name == null && endpoint.hasLayout()) {
+            name = FileFormat.CSV.typeName();
+        }
         if (name == null) {
             throw endpoint.place().error("has no path, url or type: set path for files, or url for a database");
         }

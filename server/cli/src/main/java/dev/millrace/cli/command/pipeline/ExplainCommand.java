@@ -19,7 +19,6 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
@@ -192,7 +191,7 @@ public final class ExplainCommand extends ResultCommand {
             notes.add(
                     "note: Kafka Connect has no schema registry of its own: set schema.registry.url at the top of the file");
         }
-        if (pipeline.format() == Format.JSON) {
+        if (pipeline.format().isJson()) {
             notes.add(
                     "note: Kafka Connect's JSON converter has no schema.header, so its sinks get values without types:"
                             + " use format: avro, or Millrace's workers");
