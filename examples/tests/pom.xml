@@ -12,7 +12,7 @@
 
   <artifactId>millrace-example-tests</artifactId>
   <name>Millrace :: examples :: tests</name>
-  <description>Tests only: the commands of the tutorial and the examples, run from the package; the manual's links.</description>
+  <description>Tests only: the commands of the tutorial and the examples, run from the package; killed processes; the manual's links.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -45,6 +45,11 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${commonmark.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -145,6 +150,13 @@
         <dependency>
           <groupId>dev.millrace</groupId>
           <artifactId>millrace-connector-jdbc</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.millrace</groupId>
+          <artifactId>millrace-example-twitter-trending</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

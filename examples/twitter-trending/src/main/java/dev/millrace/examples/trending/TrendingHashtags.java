@@ -5,21 +5,18 @@ import static java.util.Comparator.comparingLong;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
+import dev.millrace.streams.PlainForm;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.kstream.Grouped;
 import dev.millrace.streams.kstream.KStream;
 import dev.millrace.streams.kstream.KTable;
-import dev.millrace.streams.kstream.Materialized;
-import dev.millrace.streams.kstream.Produced;
 import dev.millrace.streams.kstream.Rank;
 import dev.millrace.streams.kstream.Ranked;
 import dev.millrace.streams.kstream.TimeWindows;
 import dev.millrace.streams.kstream.Windowed;
-import dev.millrace.streams.serde.JsonSerde;
 import java.time.Duration;
 import java.util.Comparator;
-import org.apache.kafka.common.serialization.Serdes;
 
 /** Counts hashtags per minute, and ranks them. */
 public final class TrendingHashtags implements Job {
@@ -39,25 +36,30 @@ public final class TrendingHashtags implements Job {
             builder.limitClockJump(Duration.ofMinutes(1));
         }
 
-        KStream<byte[], Tweet> tweets = builder.stream(job.setting("tweets.topic", "tweets"), Tweet.FROM_JSON)
+        KStream<String, Tweet> tweets = builder.stream(
+                        job.setting("tweets.topic", "tweets"), String.class, Tweet.class, Tweet.BY_OWN_TIME)
                 .filter((key, tweet) -> tweet != null);
 
+        // Data folders have this state in the plain form. A new job needs only Grouped.as and Materialized.as.
         KTable<Windowed<String>, Tally> tallies = tweets.flatMap((key, tweet) -> tweet.engagementByHashtag())
-                .groupByKey(Grouped.with("by-hashtag", Serdes.String(), Serdes.Long()))
+                .groupByKey(PlainForm.grouped("by-hashtag", String.class, Long.class))
                 .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), grace))
-                .aggregate(() -> new Tally(0, 0), (hashtag, engagement, tally) -> tally.plus(engagement), Tally.STORE);
+                .aggregate(
+                        () -> new Tally(0, 0),
+                        (hashtag, engagement, tally) -> tally.plus(engagement),
+                        PlainForm.materialized("tallies", String.class, Tally.class));
 
         tallies.topN(10, (hashtag, tally) -> hashtag.window().start(), MOST_USED_FIRST, Grouped.as("top-ten"))
                 .mapValues(Trend::of)
                 .toStream((rank, trend) -> rank.group() + "#" + rank.rank())
-                .to(job.setting("trending.topic", "trending-hashtags"), Trend.AS_JSON);
+                .to(job.setting("trending.topic", "trending-hashtags"));
 
         tallies.toStream((hashtag, tally) ->
                         hashtag.key() + "@" + hashtag.window().start())
-                .mapValues(tally -> Long.toString(tally.tweets()))
-                .to(job.setting("counts.topic", "hashtag-counts"), Produced.with(Serdes.String(), Serdes.String()));
+                .mapValues(Tally::tweets)
+                .to(job.setting("counts.topic", "hashtag-counts"));
 
-        tweets.filter((key, tweet) -> tweet.popular()).to(job.setting("popular.topic", "popular-tweets"));
+        tweets.filter((key, tweet) -> tweet.popular()).copyTo(job.setting("popular.topic", "popular-tweets"));
 
         // Data folders of earlier releases have these topics. The ranks follow from the tallies.
         return builder.build().discarding("by-minute-repartition", "rankings-changelog");
@@ -65,9 +67,6 @@ public final class TrendingHashtags implements Job {
 
     /** The tweets with a hashtag in a minute, and the likes and replies of the popular ones. */
     record Tally(long tweets, long engagement) {
-
-        static final Materialized<String, Tally> STORE =
-                Materialized.<String, Tally>as("tallies").withValueSerde(JsonSerde.of(Tally.class));
 
         Tally plus(long engagementOfTweet) {
             return new Tally(tweets + 1, engagement + engagementOfTweet);
@@ -77,8 +76,6 @@ public final class TrendingHashtags implements Job {
     /** A row of the trending table. */
     record Trend(
             @JsonProperty("window_start") long windowStart, int rank, String hashtag, long tweets, long engagement) {
-
-        static final Produced<String, Trend> AS_JSON = Produced.with(Serdes.String(), JsonSerde.of(Trend.class));
 
         static Trend of(Rank<Long> rank, Ranked<Windowed<String>, Tally> row) {
             return new Trend(

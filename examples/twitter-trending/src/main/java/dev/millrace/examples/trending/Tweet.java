@@ -2,56 +2,49 @@ package dev.millrace.examples.trending;
 
 import dev.millrace.streams.kstream.Consumed;
 import dev.millrace.streams.kstream.KeyValue;
-import java.time.InstantSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.serialization.Serdes;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The fields of a tweet that the topology needs, and the original tweet.
- *
- * @param createdAt event time in milliseconds since the epoch; null if missing
- * @param likes 0 if missing, as for {@code replies}
- */
-record Tweet(@Nullable Long createdAt, String text, long likes, long replies, byte[] json) {
+/** The fields of a tweet that the job reads. */
+record Tweet(Optional<Instant> createdAt, Optional<String> text, Optional<Long> likes, Optional<Long> replies) {
 
-    /** Reads tweets with their own time. */
-    static final Consumed<byte[], Tweet> FROM_JSON = Consumed.with(
-                    Serdes.ByteArray(), new TweetSerde(InstantSource.system()))
-            .withTimestampExtractor(Tweet::eventTime);
+    /** The event time is the tweet's own, or else that of its record. */
+    static final Consumed<String, Tweet> BY_OWN_TIME =
+            Consumed.<String, Tweet>as("tweets").withTimestampExtractor(Tweet::eventTimeMs);
 
     private static final long POPULAR_ABOVE = 10;
 
-    static Tweet of(TweetSerde.Fields fields, byte[] json) {
-        String text = fields.text() == null ? "" : fields.text();
-        return new Tweet(fields.createdAt(), text, orZero(fields.likes()), orZero(fields.replies()), json);
-    }
+    /** Topics refuse a time that is more than an hour ahead of the broker's clock, which may differ from this one. */
+    private static final Duration AHEAD_MAX = Duration.ofMinutes(55);
 
-    /** Returns the time of the tweet, or the record's timestamp if the tweet has none. */
-    private static long eventTime(ConsumerRecord<Object, Object> record, long partitionTimeMs) {
-        return record.value() instanceof Tweet tweet && tweet.createdAt != null ? tweet.createdAt : record.timestamp();
+    // The tweet's time becomes that of the results. One that their topics refuse would stop the job for good.
+    Tweet {
+        if (createdAt.filter(Instant.EPOCH::isAfter).isPresent()) {
+            throw new IllegalArgumentException("created_at is before 1970");
+        }
+        if (createdAt.filter(Instant.now().plus(AHEAD_MAX)::isBefore).isPresent()) {
+            throw new IllegalArgumentException("created_at is in the future");
+        }
     }
 
     boolean popular() {
-        return likes > POPULAR_ABOVE || replies > POPULAR_ABOVE;
+        return likes.orElse(0L) > POPULAR_ABOVE || replies.orElse(0L) > POPULAR_ABOVE;
     }
 
     /** Returns each hashtag with the sum of the tweet's likes and replies. Only those of popular tweets count. */
     List<KeyValue<String, Long>> engagementByHashtag() {
-        Long engagement = popular() ? likes + replies : 0;
-        return hashtags().stream()
+        long engagement = popular() ? likes.orElse(0L) + replies.orElse(0L) : 0;
+        return Hashtags.of(text.orElse("")).stream()
                 .map(hashtag -> KeyValue.pair(hashtag, engagement))
                 .toList();
     }
 
-    /** Returns the distinct hashtags in lower case, without '#'. */
-    Set<String> hashtags() {
-        return Hashtags.of(text);
-    }
-
-    private static long orZero(@Nullable Long number) {
-        return number == null ? 0 : number;
+    private static long eventTimeMs(ConsumerRecord<Object, Object> record, long partitionTimeMs) {
+        return record.value() instanceof Tweet tweet
+                ? tweet.createdAt.map(Instant::toEpochMilli).orElse(record.timestamp())
+                : record.timestamp();
     }
 }

@@ -60,8 +60,8 @@ final class ReleasedTrendingHashtags {
 
     static Topology topology() {
         var builder = new StreamsBuilder();
-        KStream<byte[], Tweet> tweets = builder.stream("tweets", Tweet.FROM_JSON);
-        tweets.filter((key, tweet) -> tweet.popular()).to("popular-tweets");
+        KStream<String, Tweet> tweets = builder.stream("tweets", String.class, Tweet.class, Tweet.BY_OWN_TIME);
+        tweets.filter((key, tweet) -> tweet.popular()).copyTo("popular-tweets");
         KStream<Windowed<String>, Tally> tallies = tweets.flatMap((key, tweet) -> tweet.engagementByHashtag())
                 .groupByKey(Grouped.with("by-hashtag", Serdes.String(), Serdes.Long()))
                 .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), TimeWindows.UNLIMITED_GRACE))

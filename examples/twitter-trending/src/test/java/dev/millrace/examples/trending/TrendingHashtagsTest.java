@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.millrace.examples.trending.StraightComputation.Result;
 import dev.millrace.examples.trending.StraightComputation.Trend;
 import dev.millrace.streams.JobContext;
@@ -31,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TrendingHashtagsTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, Object> FORMAT = Map.of("format", "json-text-keys");
 
     private final Topology topology = new TrendingHashtags().build(new JobContext("trending", Map.of()));
 
@@ -39,7 +39,7 @@ class TrendingHashtagsTest {
     @Tag("long")
     void comes_to_the_straight_result_over_commits_and_crashes_at_any_time(int partitions) throws IOException {
         Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
-        try (var driver = new TopologyDriver(topology, Map.of(), partitions)) {
+        try (var driver = new TopologyDriver(topology, FORMAT, partitions)) {
             pipe(driver, expected.tweets(), new Random(partitions));
             assertResult(driver, expected);
         }
@@ -52,7 +52,7 @@ class TrendingHashtagsTest {
         var random = new Random(1);
         var tweets = new ArrayList<>(expected.tweets());
         Collections.shuffle(tweets, random);
-        try (var driver = new TopologyDriver(ReleasedTrendingHashtags.topology(), Map.of(), 4)) {
+        try (var driver = new TopologyDriver(ReleasedTrendingHashtags.topology(), FORMAT, 4)) {
             pipe(driver, tweets.subList(0, tweets.size() / 2), random);
             driver.restartWith(topology);
             pipe(driver, tweets.subList(tweets.size() / 2, tweets.size()), random);
@@ -63,7 +63,7 @@ class TrendingHashtagsTest {
     @Test
     void closes_the_windows_of_a_live_input_after_an_hour() {
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "bluesky")));
-        try (var driver = new TopologyDriver(live)) {
+        try (var driver = new TopologyDriver(live, FORMAT, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             for (long timeMs : new long[] {7_200_000, 7_200_001, 3_600_000, 0}) {
@@ -76,7 +76,7 @@ class TrendingHashtagsTest {
     @Test
     void one_live_post_with_a_wrong_time_closes_no_window() {
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "bluesky")));
-        try (var driver = new TopologyDriver(live)) {
+        try (var driver = new TopologyDriver(live, FORMAT, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             for (long minute : new long[] {59, 60, 110, 61, 30}) {
@@ -89,49 +89,46 @@ class TrendingHashtagsTest {
 
     @Test
     void takes_tweets_that_do_not_say_much() {
-        try (var driver = new TopologyDriver(topology)) {
+        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
-            in.pipeInput(null, "{\"id\":1,\"created_at\":60001,\"text\":null,\"likes\":null,\"replies\":null}");
-            in.pipeInput(null, "{\"text\":\"#Straße #STRASSE #straße_1 #a/#b #16\"}", 61_000);
+            in.pipeInput(null, "{\"id\":1,\"created_at\":3660001,\"text\":null,\"likes\":null,\"replies\":null}");
+            in.pipeInput(null, "{\"text\":\"#Straße #STRASSE #straße_1 #a/#b #16\"}", 3_661_000);
             in.pipeInput(null, "null");
             in.pipeInput(null, null);
             assertThat(counts(driver))
                     .isEqualTo(Map.of(
-                            "straße@60000",
+                            "straße@3660000",
                             1L,
-                            "strasse@60000",
+                            "strasse@3660000",
                             1L,
-                            "straße_1@60000",
+                            "straße_1@3660000",
                             1L,
-                            "a@60000",
+                            "a@3660000",
                             1L,
-                            "b@60000",
+                            "b@3660000",
                             1L));
             assertThat(popular(driver)).isEmpty();
         }
     }
 
     @Test
-    void sets_aside_tweets_whose_time_its_topics_would_refuse() throws IOException {
-        Map<String, Object> config = new HashMap<>();
-        new YAMLMapper()
-                .readTree(Path.of("pipeline.yaml").toFile())
-                .at("/jobs/trending/config")
-                .properties()
-                .forEach(setting ->
-                        config.put(setting.getKey(), setting.getValue().asText()));
-        config.remove("processing.guarantee");
+    void sets_aside_tweets_whose_time_its_topics_would_refuse() {
+        Map<String, Object> config = new HashMap<>(FORMAT);
+        config.put("deserialization.exception.handler", "log-and-continue");
+        config.put("errors.dead.letter.queue.topic.name", "tweets-malformed");
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "mastodon")));
         try (var driver = new TopologyDriver(live, config, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
-            List<String> refused =
-                    List.of("{\"created_at\":99999999999999,\"text\":\"#a\"}", "{\"created_at\":-1,\"text\":\"#a\"}");
+            List<String> refused = List.of(
+                    "{\"created_at\":99999999999999,\"text\":\"#a\"}",
+                    "{\"created_at\":-1,\"text\":\"#a\"}",
+                    "{\"created_at\":-9999999999,\"text\":\"#a\"}");
             refused.forEach(tweet -> in.pipeInput("k", tweet));
-            in.pipeInput("k", "{\"created_at\":60000,\"text\":\"#a\"}");
+            in.pipeInput("k", "{\"created_at\":3660000,\"text\":\"#a\"}");
 
-            assertThat(counts(driver)).isEqualTo(Map.of("a@60000", 1L));
+            assertThat(counts(driver)).isEqualTo(Map.of("a@3660000", 1L));
             assertThat(driver.createOutputTopic(
                                     "tweets-malformed",
                                     Serdes.String().deserializer(),
@@ -144,7 +141,7 @@ class TrendingHashtagsTest {
 
     @Test
     void passes_on_popular_tweets_as_they_came() {
-        try (var driver = new TopologyDriver(topology)) {
+        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             String popular = "{ \"id\": 1, \"likes\": 11, \"more\": [1.50] }";
@@ -156,22 +153,22 @@ class TrendingHashtagsTest {
 
     @Test
     void sends_only_ranks_that_changed() {
-        try (var driver = new TopologyDriver(topology)) {
+        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
-            in.pipeInput("k", "{\"created_at\":0,\"text\":\"#a\"}");
-            in.pipeInput("k", "{\"created_at\":1,\"text\":\"#b\"}");
-            in.pipeInput("k", "{\"created_at\":2,\"text\":\"#b\",\"replies\":12}");
+            in.pipeInput("k", "{\"created_at\":3600000,\"text\":\"#a\"}");
+            in.pipeInput("k", "{\"created_at\":3600001,\"text\":\"#b\"}");
+            in.pipeInput("k", "{\"created_at\":3600002,\"text\":\"#b\",\"replies\":12}");
             var out = driver.createOutputTopic(
                     "trending-hashtags",
                     Serdes.String().deserializer(),
                     Serdes.String().deserializer());
             assertThat(out.readKeyValuesToList().stream().map(each -> each.key + " " + each.value))
                     .containsExactly(
-                            "0#1 {\"window_start\":0,\"rank\":1,\"hashtag\":\"a\",\"tweets\":1,\"engagement\":0}",
-                            "0#2 {\"window_start\":0,\"rank\":2,\"hashtag\":\"b\",\"tweets\":1,\"engagement\":0}",
-                            "0#1 {\"window_start\":0,\"rank\":1,\"hashtag\":\"b\",\"tweets\":2,\"engagement\":12}",
-                            "0#2 {\"window_start\":0,\"rank\":2,\"hashtag\":\"a\",\"tweets\":1,\"engagement\":0}");
+                            "3600000#1 {\"window_start\":3600000,\"rank\":1,\"hashtag\":\"a\",\"tweets\":1,\"engagement\":0}",
+                            "3600000#2 {\"window_start\":3600000,\"rank\":2,\"hashtag\":\"b\",\"tweets\":1,\"engagement\":0}",
+                            "3600000#1 {\"window_start\":3600000,\"rank\":1,\"hashtag\":\"b\",\"tweets\":2,\"engagement\":12}",
+                            "3600000#2 {\"window_start\":3600000,\"rank\":2,\"hashtag\":\"a\",\"tweets\":1,\"engagement\":0}");
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,11 @@ import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
 import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.examples.trending.StraightComputation;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.declaration.DeclarationReader;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.UserError;
 import java.io.PrintWriter;
@@ -25,15 +29,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the unchanged pipeline file over whole files, and compares the result with the direct computation. */
+@ExtendWith(BuiltCheckout.class)
 class TrendingPipelineIT {
 
-    private static final Path EXAMPLE = Path.of("").toAbsolutePath();
-    private static final Path HOME = EXAMPLE.resolve("../..").normalize();
+    private static final Path EXAMPLE = Checkout.ROOT.resolve("examples/twitter-trending");
     private static final Path SHARED_DATA = EXAMPLE.resolve(System.getProperty("tweets", "../../../shared/data"))
             .normalize();
 
@@ -44,10 +49,6 @@ class TrendingPipelineIT {
 
     @BeforeEach
     void start() {
-        System.setProperty("millrace.home", HOME.toString());
-        System.setProperty(
-                "millrace.plugin.path",
-                HOME.resolve("connectors/csv/target/plugins") + "," + HOME.resolve("connectors/jdbc/target/plugins"));
         broker = Broker.start(BrokerConfig.parse(Map.of(
                 "listeners",
                 "PLAINTEXT://127.0.0.1:0",
@@ -97,6 +98,25 @@ class TrendingPipelineIT {
 
         assertThat(again.sources()).containsEntry("tweets", 0L);
         PipelineOutcome.assertEquals(expected, broker.bootstrapServers(), folder.resolve("data"));
+    }
+
+    @Test
+    void keeps_the_names_that_offsets_belong_to_and_sets_bad_tweets_aside() {
+        var reader = new DeclarationReader(
+                List.of(Checkout.ROOT.resolve("config/layouts")),
+                Map.of("elasticsearch", "http://127.0.0.1:1"),
+                Map.of("data.dir", folder.toString()));
+
+        Plan plan = Planner.plan(reader.read(EXAMPLE.resolve("pipeline.yaml")));
+
+        assertThat(plan.configs())
+                .containsOnlyKeys(
+                        "tweets", "trending-table", "trending-index", "tweets-index", "twitter-trending-trending");
+        assertThat(plan.jobs().get("trending").config().config())
+                .containsEntry(
+                        "deserialization.exception.handler",
+                        "org.apache.kafka.streams.errors.LogAndContinueExceptionHandler")
+                .containsEntry("errors.dead.letter.queue.topic.name", "tweets-malformed");
     }
 
     @ParameterizedTest

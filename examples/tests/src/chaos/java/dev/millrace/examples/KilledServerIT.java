@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 class KilledServerIT {
 
-    private static final Path HOME =
-            Path.of("").toAbsolutePath().resolve("../..").normalize();
     private static final int KILLS = Integer.getInteger("millrace.chaos.kills", 30);
     private static final long SEED = Long.getLong("millrace.chaos.seed", System.nanoTime());
     private static final int LIFE_MS_MAX = 2_500;
@@ -69,7 +67,6 @@ class KilledServerIT {
         String broker = "127.0.0.1:" + FreePorts.next();
         String rest = "http://127.0.0.1:" + FreePorts.next();
         try (var server = new MillraceProcess(
-                        HOME,
                         folder.resolve("server.out"),
                         "server",
                         "--override",

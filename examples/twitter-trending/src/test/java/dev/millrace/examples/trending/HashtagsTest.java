@@ -7,10 +7,10 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class TweetTest {
+class HashtagsTest {
 
     private static Iterable<String> hashtags(String text) {
-        return new Tweet(0L, text, 0, 0, new byte[0]).hashtags();
+        return Hashtags.of(text);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class DeadLetterReplayIT {
                         "group.initial.rebalance.delay.ms",
                         "0",
                         "connect.plugin.path",
-                        ""),
+                        BuiltCheckout.PLUGIN_PATH),
                 Map.of()));
     }
 
@@ -72,7 +73,17 @@ class DeadLetterReplayIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void one_refused_row_of_3000_is_written_once_after_the_fix(boolean withHeaders) throws SQLException {
-        String url = "jdbc:h2:file:" + folder.resolve("db");
+        // The plugin has its own copy of H2, so it reaches the test's database over a socket.
+        Server h2 = Server.createTcpServer("-tcpPort", "0").start();
+        String name = "mem:" + folder.getFileName();
+        try (Connection database = DriverManager.getConnection("jdbc:h2:" + name, "sa", "")) {
+            replay(database, "jdbc:h2:tcp://127.0.0.1:" + h2.getPort() + "/" + name, withHeaders);
+        } finally {
+            h2.stop();
+        }
+    }
+
+    private void replay(Connection database, String url, boolean withHeaders) throws SQLException {
         Map<String, String> config = new HashMap<>(Map.of(
                 "connector.class",
                 "dev.millrace.connector.jdbc.JdbcSinkConnector",
@@ -96,8 +107,7 @@ class DeadLetterReplayIT {
                 "dlq"));
         config.put("errors.deadletterqueue.context.headers.enable", Boolean.toString(withHeaders));
         config.put(withHeaders ? "topics.regex" : "topics", "orders");
-        try (Connection database = DriverManager.getConnection(url, "sa", "");
-                Statement sql = database.createStatement()) {
+        try (Statement sql = database.createStatement()) {
             sql.execute("CREATE TABLE orders (id BIGINT, CONSTRAINT strict CHECK (id <> 1717))");
             try (MillraceServer server = start()) {
                 produce(server, 0, 3_000);

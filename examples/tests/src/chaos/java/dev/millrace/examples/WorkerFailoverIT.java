@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,15 +1,13 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.millrace.connector.csv.CsvSourceConnector;
-import dev.millrace.connector.csv.CsvSourceTask;
-import dev.millrace.connector.files.JsonLinesSourceConnector;
+import dev.millrace.examples.trending.StraightComputation;
 import dev.millrace.examples.trending.StraightComputation.Tweet;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,35 +17,58 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.source.SourceConnector;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
 
 /**
  * Reads files with the layouts through the CSV source, and compares the tweets with the direct computation. The real files
  * are not in the repository: {@code -Dtweets=FOLDER} sets their folder, by default one beside the checkout.
  */
-class LayoutsTest {
+class LayoutsIT {
 
-    private static final Path SAMPLE = Path.of("sample", "tweets.csv");
+    private static final Path SAMPLE = Checkout.ROOT.resolve("examples/twitter-trending/sample/tweets.csv");
 
     private static final Path REAL_FILES = Path.of(System.getProperty("tweets", "../../../shared/data"))
             .toAbsolutePath()
             .normalize();
 
+    private static URLClassLoader plugins;
+
+    @BeforeAll
+    static void openPlugins() throws IOException {
+        List<URL> jars = new ArrayList<>();
+        for (String module : List.of("csv", "files")) {
+            for (Path jar : Checkout.files(Checkout.ROOT.resolve("connectors/" + module + "/target/plugins"))) {
+                jars.add(jar.toUri().toURL());
+            }
+        }
+        plugins = new URLClassLoader(jars.toArray(URL[]::new), LayoutsIT.class.getClassLoader());
+    }
+
+    @AfterAll
+    static void closePlugins() throws IOException {
+        plugins.close();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"crisislex", "mayweather", "twitter-ratio", "sample"})
     void has_no_setting_that_the_source_does_not_know(String layout) throws IOException {
         Map<String, String> settings = settings(layout, SAMPLE);
-        List<String> known = new CsvSourceConnector()
-                .validate(settings).configValues().stream()
+        List<String> known =
+                plugin("csv.CsvSourceConnector", SourceConnector.class).validate(settings).configValues().stream()
                         .map(ConfigValue::name)
                         .toList();
         assertThat(known).containsAll(settings.keySet());
@@ -115,9 +136,10 @@ class LayoutsTest {
     }
 
     private static Map<String, String> settings(String layout, Path file) throws IOException {
-        Path path = Path.of("..", "..", "config", "layouts", layout + ".yaml");
-        Map<String, String> settings =
-                new HashMap<>(new YAMLMapper().readValue(path.toFile(), new TypeReference<Map<String, String>>() {}));
+        Map<String, Object> typed =
+                new Yaml().load(Files.readString(Checkout.ROOT.resolve("config/layouts/" + layout + ".yaml")));
+        Map<String, String> settings = new HashMap<>();
+        typed.forEach((name, value) -> settings.put(name, value.toString()));
         settings.putAll(Map.of(
                 "topic", "tweets",
                 "input.path", file.toString(),
@@ -128,8 +150,8 @@ class LayoutsTest {
 
     private static List<SourceRecord> read(Map<String, String> settings) {
         SourceTask task = settings.containsKey("layout.connector.class")
-                ? new JsonLinesSourceConnector.ReadingTask()
-                : new CsvSourceTask();
+                ? plugin("files.JsonLinesSourceConnector$ReadingTask", SourceTask.class)
+                : plugin("csv.CsvSourceTask", SourceTask.class);
         task.initialize(new NoOffsets());
         task.start(settings);
         List<SourceRecord> records = new ArrayList<>();
@@ -142,6 +164,15 @@ class LayoutsTest {
         }
         task.stop();
         return records;
+    }
+
+    private static <T> T plugin(String name, Class<T> type) {
+        try {
+            return Utils.newInstance(
+                    plugins.loadClass("dev.millrace.connector." + name).asSubclass(type));
+        } catch (ClassNotFoundException e) {
+            throw new AssertionError("the connectors are not packaged", e);
+        }
     }
 
     /** A worker without offsets of the connector. */

@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 class KilledNodesIT {
-    private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
     private static final int NODES = 3;
     private static final int CUSTOMERS = 2_000;
     private static final int ORDERS_PER_SECOND = 100;
@@ -197,7 +196,7 @@ class KilledNodesIT {
                 min.insync.replicas=2
                 """.formatted(
                         node + 1, port(node, 0), port(node, 1), port(node, 2), voters, folder.resolve("node-" + node)));
-        return new MillraceProcess(HOME, folder.resolve(node + ".log"), "server", settings.toString());
+        return new MillraceProcess(folder.resolve(node + ".log"), "server", settings.toString());
     }
 
     private int port(int node, int listener) {
@@ -209,7 +208,7 @@ class KilledNodesIT {
         String[] arguments = Stream.concat(
                         Stream.of(command), Stream.of("--url=http://127.0.0.1:" + port(node % NODES, 2)))
                 .toArray(String[]::new);
-        try (var process = new MillraceProcess(HOME, folder.resolve("commands.log"), arguments)) {
+        try (var process = new MillraceProcess(folder.resolve("commands.log"), arguments)) {
             assertThat(process.endsWithin(Patience.LIMIT) && process.exitStatus() == 0)
                     .as(process::output)
                     .isTrue();

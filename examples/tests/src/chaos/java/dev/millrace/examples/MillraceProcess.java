@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,6 @@ final class MillraceProcess implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-    private final Path home;
     private final Path output;
     private final List<String> arguments;
     private Process process;
@@ -23,11 +22,9 @@ final class MillraceProcess implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param home a checkout with its modules packaged
      * @param output a file for all output, over all restarts
      */
-    MillraceProcess(Path home, Path output, String... arguments) {
-        this.home = home;
+    MillraceProcess(Path output, String... arguments) {
         this.output = output;
         this.arguments = List.of(arguments);
         start();
@@ -37,13 +34,10 @@ final class MillraceProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
-                "-Dmillrace.home=" + home,
-                "-Dmillrace.plugin.path=" + home.resolve("connectors/csv/target/plugins") + ","
-                        + home.resolve("connectors/jdbc/target/plugins") + ","
-                        + home.resolve("schemas/converter/target/plugins"),
                 "-cp",
-                System.getProperty("java.class.path"),
-                "dev.millrace.server.Main"));
+                System.getProperty("java.class.path")));
+        BuiltCheckout.PROPERTIES.forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.add("dev.millrace.server.Main");
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command)

@@ -1,8 +1,9 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.examples.trending.StraightComputation;
 import dev.millrace.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("chaos")
 class KilledPipelineIT {
 
-    private static final Path EXAMPLE = Path.of("").toAbsolutePath();
-    private static final Path HOME = EXAMPLE.resolve("../..").normalize();
-    private static final Path SHARED_DATA = HOME.resolve("../shared/data").normalize();
+    private static final Path EXAMPLE = Checkout.ROOT.resolve("examples/twitter-trending");
+    private static final Path SHARED_DATA =
+            Checkout.ROOT.resolve("../shared/data").normalize();
 
     private static final int KILLS = Integer.getInteger("millrace.chaos.kills", 5);
     private static final long SEED = Long.getLong("millrace.chaos.seed", System.nanoTime());
@@ -118,7 +119,6 @@ class KilledPipelineIT {
 
     private MillraceProcess server(String bootstrap) {
         var server = new MillraceProcess(
-                HOME,
                 folder.resolve("server.out"),
                 "server",
                 "--override",
@@ -138,7 +138,7 @@ class KilledPipelineIT {
         arguments.addAll(List.of(
                 "--data", folder.resolve(name.equals("run") ? "data" : name).toString()));
         arguments.addAll(List.of(options));
-        return new MillraceProcess(HOME, folder.resolve(name + ".out"), arguments.toArray(String[]::new));
+        return new MillraceProcess(folder.resolve(name + ".out"), arguments.toArray(String[]::new));
     }
 
     /** Kills the process at random moments until the run has ended or the number of kills is reached. */

@@ -1,7 +1,8 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.examples.trending.StraightComputation;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package dev.millrace.examples.trending;
+package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -21,48 +21,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the shipped pipelines that need no input, with the packaged plugins. */
 @Tag("long")
+@ExtendWith(BuiltCheckout.class)
 class FeedPipelinesIT {
-
-    private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
 
     private final StringWriter output = new StringWriter();
 
     @TempDir
     Path folder;
 
-    @BeforeEach
-    void install() {
-        System.setProperty("millrace.home", HOME.toString());
-        System.setProperty("millrace.sql", HOME + "/streams-sql/planner/target/lib");
-        System.setProperty(
-                "millrace.plugin.path",
-                Stream.of(
-                                "connectors/csv",
-                                "connectors/datagen",
-                                "connectors/files",
-                                "connectors/jdbc",
-                                "connectors/social",
-                                "connectors/transforms",
-                                "schemas/converter")
-                        .map(module -> HOME + "/" + module + "/target/plugins")
-                        .collect(Collectors.joining(",")));
-    }
-
     private PipelineRun pipeline(String path, Map<String, String> settings) {
         List<String> freePorts =
                 List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
         return new PipelineRun(
                 new RunOptions(
-                        HOME.resolve(path), settings, null, null, folder.resolve("data"), false, freePorts, Set.of()),
+                        Checkout.ROOT.resolve(path),
+                        settings,
+                        null,
+                        null,
+                        folder.resolve("data"),
+                        false,
+                        freePorts,
+                        Set.of()),
                 new PrintWriter(output),
                 false);
     }
