@@ -28,7 +28,7 @@ final class Links {
 
     /** Returns the way from a page to the site's root, such as {@code ../}. */
     static String root(String page) {
-        return page.replaceAll("[^/]+/", "../").replaceFirst("[^/]*$", "");
+        return "../".repeat(page.split("/").length - 1);
     }
 
     /**

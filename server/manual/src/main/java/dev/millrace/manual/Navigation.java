@@ -83,8 +83,8 @@ final class Navigation {
     }
 
     private static String link(Page from, Entry to, String attributes) {
-        return "<a href=\"%s\"%s>%s</a>"
-                .formatted(escape(Links.root(from.name()) + to.file()), attributes, escape(capitalized(to.label())));
+        return "<a href=\"" + escape(Links.root(from.name()) + to.file()) + "\"" + attributes + ">"
+                + escape(capitalized(to.label())) + "</a>";
     }
 
     static String capitalized(String text) {

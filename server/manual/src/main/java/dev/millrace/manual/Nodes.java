@@ -1,6 +1,7 @@
 package dev.millrace.manual;
 
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.ext.gfm.tables.TableRow;
@@ -15,6 +16,8 @@ import org.commonmark.node.Text;
 /** Reads the tree of a Markdown document. */
 final class Nodes {
 
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
+
     private Nodes() {}
 
     static Stream<Node> children(Node parent) {
@@ -23,14 +26,23 @@ final class Nodes {
 
     /** Returns the nodes of a type in a tree, in the order of the text. */
     static <T> Stream<T> all(Node root, Class<T> type) {
-        return Stream.concat(
-                Stream.of(root).filter(type::isInstance).map(type::cast),
-                children(root).flatMap(child -> all(child, type)));
+        Stream.Builder<T> found = Stream.builder();
+        collect(root, type, found);
+        return found.build();
+    }
+
+    private static <T> void collect(Node node, Class<T> type, Stream.Builder<T> found) {
+        if (type.isInstance(node)) {
+            found.add(type.cast(node));
+        }
+        for (Node child = node.getFirstChild(); child != null; child = child.getNext()) {
+            collect(child, type, found);
+        }
     }
 
     /** Returns the text without markup, on one line. */
     static String text(Node node) {
-        return rawText(node).strip().replaceAll("\\s+", " ");
+        return BLANKS.matcher(rawText(node).strip()).replaceAll(" ");
     }
 
     private static String rawText(Node node) {

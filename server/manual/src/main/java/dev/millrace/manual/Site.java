@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +46,10 @@ final class Site {
     static Map<String, byte[]> build(Path home) throws IOException {
         var site = new Site();
         site.read(home);
-        Set<String> searched = Set.copyOf(site.pages.keySet());
+        site.addSections();
         site.addListsOfFolders();
         site.rewriteLinks();
         site.addPages();
-        site.addSections(searched);
         for (String asset : ASSETS) {
             site.files.put("assets" + asset.substring(asset.lastIndexOf('/')), resource(asset));
         }
@@ -115,9 +113,10 @@ final class Site {
     }
 
     /** The search's data is a script, since a page from a folder may fetch nothing. */
-    private void addSections(Set<String> searched) throws IOException {
-        List<Section> sections = new ArrayList<>();
-        pages.forEach((path, page) -> sections.addAll(searched.contains(path) ? page.sections() : List.of()));
+    private void addSections() throws IOException {
+        List<Section> sections = pages.values().stream()
+                .flatMap(page -> page.sections().stream())
+                .toList();
         String script = "const SECTIONS = " + new ObjectMapper().writeValueAsString(sections) + ";\n";
         files.put("assets/sections.js", script.getBytes(UTF_8));
     }

@@ -16,7 +16,11 @@ const SYNONYMS = [
   'row record message event', 'column field', 'target sink destination', 'folder directory', 'setting config configuration option property',
   'slow fast performance speed throughput', 'large larger big huge size', 'delete remove drop', 'refuse reject deny', 'mend fix repair',
   'login authentication credentials', 'tls ssl encrypt', 'mirror cdc replicate sync', 'container docker', 'postgresql postgres',
+  'password secret', 'change alter modify',
 ];
+
+/** These words of a question say nothing about its subject. */
+const FILLERS = 'millrace happen want possible way please';
 
 /** @type {Map<string, string[]>} */
 const stems = new Map();
@@ -41,7 +45,7 @@ function termsOf(text) {
  * @param {Section} section
  */
 function weightOf({ page }) {
-  if (page.startsWith('guide/')) return 1.5;
+  if (page.startsWith('guide/')) return 1.8;
   return /^(design\/|architecture$|changelog$|index$)/.test(page) ? 0.6 : 1;
 }
 
@@ -57,6 +61,7 @@ function createSearch() {
   });
   const index = builder.build();
   const synonyms = SYNONYMS.map(termsOf);
+  const fillers = termsOf(FILLERS);
 
   /**
    * Scores the passages with a term or a synonym. An unknown term may be unfinished or mistyped.
@@ -85,7 +90,7 @@ function createSearch() {
   }
 
   return (/** @type {string} */ query) => {
-    const terms = termsOf(query).slice(0, TERMS_MAX);
+    const terms = termsOf(query).filter((term, _, all) => all.length === 1 || !fillers.includes(term)).slice(0, TERMS_MAX);
     const pairs = terms.slice(1).map((term, i) => `${terms[i]} ${term}`);
     const parts = [...[...new Set(terms)].map(withTerm), ...[...new Set(pairs)].map(withPair)].map(own => {
       /** @type {Map<Section, number>} */

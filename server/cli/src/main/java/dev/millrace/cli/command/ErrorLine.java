@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Prints the error that ends a command as one line on standard error. Stack traces of errors that the user can't fix go to
- * the log. On a terminal, a second line leads to the manual's section on the error.
+ * the log.
  */
 public final class ErrorLine {
 
@@ -33,12 +33,17 @@ public final class ErrorLine {
                 ? mistakes.lines()
                 : List.of(oneLine(exception));
         lines.forEach(line -> err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(line))));
+        printReadMore(err, lines);
+        err.flush();
+    }
+
+    /** Names the manual's section on an error, if it has one. Only on a terminal, so that scripts get the error alone. */
+    static void printReadMore(PrintWriter err, List<String> lines) {
         if (Boolean.getBoolean("millrace.terminal")) {
             Manual.ofProcess()
                     .placeOf(String.join("\n", lines))
                     .ifPresent(place -> err.println("Read more: millrace docs " + place));
         }
-        err.flush();
     }
 
     private static boolean isUsersToMend(Throwable exception) {

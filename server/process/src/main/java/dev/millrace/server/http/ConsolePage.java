@@ -1,5 +1,6 @@
 package dev.millrace.server.http;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.millrace.console.web.WebFile;
 import dev.millrace.console.web.WebFiles;
 import io.undertow.server.HttpHandler;
@@ -10,8 +11,12 @@ import io.undertow.util.Headers;
 import io.undertow.util.Methods;
 import io.undertow.util.StatusCodes;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
-/** Serves the files of the console's page and of its help. Browsers revalidate the page at each load, and keep the files of its version. */
+/**
+ * Serves the files of the console's page and of its help. Browsers revalidate the page at each load, and keep the files of its
+ * version.
+ */
 final class ConsolePage implements HttpHandler {
 
     private static final String HELP = ConsoleRoutes.PATH + "help/";
@@ -38,28 +43,25 @@ final class ConsolePage implements HttpHandler {
         String path = exchange.getRequestPath();
         if (!path.startsWith(ConsoleRoutes.PATH)) {
             ConsoleRoutes.redirect(exchange, "console/");
-            return;
-        }
-        if (HELP.equals(path + "/")) {
+        } else if (HELP.equals(path + "/")) {
             ConsoleRoutes.redirect(exchange, "help/");
-            return;
-        }
-        boolean isHelp = path.startsWith(HELP);
-        WebFile file = (isHelp
-                        ? help.find(path.substring(HELP.length()))
-                        : files.find(path.substring(ConsoleRoutes.PATH.length())))
-                .orElse(null);
-        if (isHelp && path.endsWith(".svg")) {
-            exchange.getResponseHeaders().put(Headers.CONTENT_SECURITY_POLICY, PICTURE_POLICY);
-        }
-        if (file == null) {
-            Refusal.send(exchange, StatusCodes.NOT_FOUND, "The console has no such file: open " + ConsoleRoutes.PATH);
+        } else if (path.startsWith(HELP)) {
+            if (path.endsWith(".svg")) {
+                exchange.getResponseHeaders().put(Headers.CONTENT_SECURITY_POLICY, PICTURE_POLICY);
+            }
+            send(exchange, help.find(path.substring(HELP.length())).orElse(null));
         } else {
-            send(exchange, file);
+            send(
+                    exchange,
+                    files.find(path.substring(ConsoleRoutes.PATH.length())).orElse(null));
         }
     }
 
-    private static void send(HttpServerExchange exchange, WebFile file) {
+    private static void send(HttpServerExchange exchange, @Nullable WebFile file) throws JsonProcessingException {
+        if (file == null) {
+            Refusal.send(exchange, StatusCodes.NOT_FOUND, "The console has no such file: open " + ConsoleRoutes.PATH);
+            return;
+        }
         var tag = new ETag(false, file.checksum());
         String caching = file.immutable() ? "private, max-age=31536000, immutable" : "no-cache";
         exchange.getResponseHeaders().put(Headers.CACHE_CONTROL, caching).put(Headers.ETAG, tag.toString());
