@@ -52,7 +52,9 @@ function weightOf({ page }) {
 /** Indexes the manual, and returns the function that finds the best sections for a query, each with its best passage. */
 function createSearch() {
   const builder = new lunr.Builder();
-  ['title', 'heading', 'text'].forEach(field => builder.field(field));
+  builder.field('title');
+  builder.field('heading', { boost: 1.6 });
+  builder.field('text');
   builder.b(0.5);
   const entries = SECTIONS.flatMap(section => section.passages.map(passage => ({ section, passage }))).map(({ section, passage }, id) => {
     const [title, heading, text] = [section.title, section.heading, passage.text].map(termsOf);
