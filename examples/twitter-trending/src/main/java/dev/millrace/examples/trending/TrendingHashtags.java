@@ -40,7 +40,7 @@ public final class TrendingHashtags implements Job {
                         job.setting("tweets.topic", "tweets"), String.class, Tweet.class, Tweet.BY_OWN_TIME)
                 .filter((key, tweet) -> tweet != null);
 
-        // Data folders have this state in the plain form. A new job needs only Grouped.as and Materialized.as.
+        // Data folders have the state and the results in the plain form. A new job needs no PlainForm.
         KTable<Windowed<String>, Tally> tallies = tweets.flatMap((key, tweet) -> tweet.engagementByHashtag())
                 .groupByKey(PlainForm.grouped("by-hashtag", String.class, Long.class))
                 .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), grace))
@@ -52,12 +52,12 @@ public final class TrendingHashtags implements Job {
         tallies.topN(10, (hashtag, tally) -> hashtag.window().start(), MOST_USED_FIRST, Grouped.as("top-ten"))
                 .mapValues(Trend::of)
                 .toStream((rank, trend) -> rank.group() + "#" + rank.rank())
-                .to(job.setting("trending.topic", "trending-hashtags"));
+                .to(job.setting("trending.topic", "trending-hashtags"), PlainForm.produced(String.class, Trend.class));
 
         tallies.toStream((hashtag, tally) ->
                         hashtag.key() + "@" + hashtag.window().start())
                 .mapValues(Tally::tweets)
-                .to(job.setting("counts.topic", "hashtag-counts"));
+                .to(job.setting("counts.topic", "hashtag-counts"), PlainForm.produced(String.class, Long.class));
 
         tweets.filter((key, tweet) -> tweet.popular()).copyTo(job.setting("popular.topic", "popular-tweets"));
 

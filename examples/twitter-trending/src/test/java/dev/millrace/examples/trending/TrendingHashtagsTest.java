@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TrendingHashtagsTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Map<String, Object> FORMAT = Map.of("format", "json-text-keys");
 
     private final Topology topology = new TrendingHashtags().build(new JobContext("trending", Map.of()));
 
@@ -39,7 +38,7 @@ class TrendingHashtagsTest {
     @Tag("long")
     void comes_to_the_straight_result_over_commits_and_crashes_at_any_time(int partitions) throws IOException {
         Result expected = StraightComputation.of(Path.of("sample", "tweets.csv"), "sample");
-        try (var driver = new TopologyDriver(topology, FORMAT, partitions)) {
+        try (var driver = new TopologyDriver(topology, Map.of(), partitions)) {
             pipe(driver, expected.tweets(), new Random(partitions));
             assertResult(driver, expected);
         }
@@ -52,7 +51,7 @@ class TrendingHashtagsTest {
         var random = new Random(1);
         var tweets = new ArrayList<>(expected.tweets());
         Collections.shuffle(tweets, random);
-        try (var driver = new TopologyDriver(ReleasedTrendingHashtags.topology(), FORMAT, 4)) {
+        try (var driver = new TopologyDriver(ReleasedTrendingHashtags.topology(), Map.of(), 4)) {
             pipe(driver, tweets.subList(0, tweets.size() / 2), random);
             driver.restartWith(topology);
             pipe(driver, tweets.subList(tweets.size() / 2, tweets.size()), random);
@@ -63,7 +62,7 @@ class TrendingHashtagsTest {
     @Test
     void closes_the_windows_of_a_live_input_after_an_hour() {
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "bluesky")));
-        try (var driver = new TopologyDriver(live, FORMAT, 1)) {
+        try (var driver = new TopologyDriver(live, Map.of(), 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             for (long timeMs : new long[] {7_200_000, 7_200_001, 3_600_000, 0}) {
@@ -76,7 +75,7 @@ class TrendingHashtagsTest {
     @Test
     void one_live_post_with_a_wrong_time_closes_no_window() {
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "bluesky")));
-        try (var driver = new TopologyDriver(live, FORMAT, 1)) {
+        try (var driver = new TopologyDriver(live, Map.of(), 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             for (long minute : new long[] {59, 60, 110, 61, 30}) {
@@ -89,7 +88,7 @@ class TrendingHashtagsTest {
 
     @Test
     void takes_tweets_that_do_not_say_much() {
-        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
+        try (var driver = new TopologyDriver(topology, Map.of(), 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             in.pipeInput(null, "{\"id\":1,\"created_at\":3660001,\"text\":null,\"likes\":null,\"replies\":null}");
@@ -114,7 +113,7 @@ class TrendingHashtagsTest {
 
     @Test
     void sets_aside_tweets_whose_time_its_topics_would_refuse() {
-        Map<String, Object> config = new HashMap<>(FORMAT);
+        Map<String, Object> config = new HashMap<>();
         config.put("deserialization.exception.handler", "log-and-continue");
         config.put("errors.dead.letter.queue.topic.name", "tweets-malformed");
         Topology live = new TrendingHashtags().build(new JobContext("trending", Map.of("live", "mastodon")));
@@ -141,7 +140,7 @@ class TrendingHashtagsTest {
 
     @Test
     void passes_on_popular_tweets_as_they_came() {
-        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
+        try (var driver = new TopologyDriver(topology, Map.of(), 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             String popular = "{ \"id\": 1, \"likes\": 11, \"more\": [1.50] }";
@@ -153,7 +152,7 @@ class TrendingHashtagsTest {
 
     @Test
     void sends_only_ranks_that_changed() {
-        try (var driver = new TopologyDriver(topology, FORMAT, 1)) {
+        try (var driver = new TopologyDriver(topology, Map.of(), 1)) {
             var in = driver.createInputTopic(
                     "tweets", Serdes.String().serializer(), Serdes.String().serializer());
             in.pipeInput("k", "{\"created_at\":3600000,\"text\":\"#a\"}");
