@@ -223,7 +223,7 @@ class RecordConvertersTest {
         converter.configure(
                 switch (format) {
                     case AVRO -> REGISTRY;
-                    case JSON ->
+                    case JSON, JSON_TEXT_KEYS ->
                         Map.of("schemas.enable", "false", "decimal.format", "NUMERIC", "schema.header", "true");
                     case CONNECT_JSON -> Map.of();
                 },

@@ -97,6 +97,8 @@ final class RecordDeserializer<T> implements Deserializer<T> {
         String text = PlainBytes.text(bytes);
         if (text == null) {
             return PlainBytes.binary(bytes, type.boxed(), isKey);
+        } else if (isKey && format.writesAsText(type)) {
+            return text;
         } else if (!text.startsWith("{") && !text.startsWith("\"")) {
             return type.raw() == byte[].class ? bytes : unquoted(text);
         }

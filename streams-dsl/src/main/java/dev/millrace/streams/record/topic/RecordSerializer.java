@@ -85,7 +85,7 @@ final class RecordSerializer<T> implements Serializer<T> {
     }
 
     private Encoder create(Use use) {
-        if (isKey && format.format() == Format.JSON_TEXT_KEYS && use.type.raw() == String.class) {
+        if (isKey && format.writesAsText(use.type)) {
             return (value, headers) -> ((String) value).getBytes(StandardCharsets.UTF_8);
         }
         Shape shape = shapes.apply(use.type);

@@ -47,6 +47,11 @@ public final class TopicFormat {
         return format == Format.JSON || format == Format.JSON_TEXT_KEYS;
     }
 
+    /** Returns whether a key of this type is plain text, however much it looks like JSON. */
+    boolean writesAsText(DeclaredType key) {
+        return format == Format.JSON_TEXT_KEYS && key.raw() == String.class;
+    }
+
     Format format() {
         return format;
     }

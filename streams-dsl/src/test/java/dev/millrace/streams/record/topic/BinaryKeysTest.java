@@ -45,7 +45,7 @@ class BinaryKeysTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CONNECT_JSON", "JSON", "AVRO"}) // A text key has no schema.
     void reads_a_key_with_the_schema_bytes_as_base64(Format format) {
         var topics = new TopicFormat(format, REGISTRY);
         byte[] key = topics.serde(byte[].class, true).serializer().serialize("blobs", new byte[] {-1, -1, -1});

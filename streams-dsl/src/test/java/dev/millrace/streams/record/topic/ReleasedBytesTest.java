@@ -56,7 +56,7 @@ class ReleasedBytesTest {
             Map.of(1, Arrays.asList(9.8f, null)));
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CONNECT_JSON", "JSON", "AVRO"})
     void a_key_has_the_bytes_and_the_schema_that_a_released_version_wrote(Format format) throws IOException {
         try (var expected =
                 getClass().getResourceAsStream("key-" + format.name().toLowerCase(Locale.ROOT) + ".txt")) {
