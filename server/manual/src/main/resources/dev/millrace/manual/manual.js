@@ -20,6 +20,9 @@ const menu = /** @type {HTMLElement} */ (document.querySelector('.menu'));
 /** @type {ReturnType<typeof createSearch> | undefined} */
 let search;
 
+/** How far the text was scrolled before the results took its place. */
+let place = 0;
+
 /**
  * @param {string} tag
  * @param {object} properties
@@ -58,8 +61,12 @@ function resultOf({ section: { page, title, heading }, passage }, terms) {
 /** Shows the results in place of the page's text, or the text again if the field is empty. */
 function showResults() {
   const query = field.value.trim();
+  if (results.hidden) place = scrollY;
   results.hidden = !query;
-  if (!query) return;
+  if (!query) {
+    if (scrollY !== place) scrollTo(0, place);
+    return;
+  }
   const hits = (search ??= createSearch())(query);
   const terms = termsOf(query);
   results.children[0].textContent = hits.length > 0 ? 'Best matches' : 'Nothing matches. Try other words, or fewer.';
@@ -80,7 +87,7 @@ function onKey(event) {
   const at = stops.findIndex(stop => stop === event.target);
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
   if (event.key === '/' && at !== 0) {
-    field.focus();
+    field.focus({ preventScroll: true });
     field.select();
   } else if (event.key === 'Escape' && !results.hidden) {
     field.value = '';
@@ -112,6 +119,10 @@ function color(code) {
 document.querySelectorAll('pre > code').forEach(color);
 document.querySelectorAll('article :is(h2, h3)').forEach(heading =>
   heading.append(element('a', { className: 'anchor', href: `#${heading.id}`, ariaLabel: 'Link to this section' })));
+document.querySelectorAll(':not(pre) > code').forEach(code => {
+  code.classList.toggle('flag', /^--[\w-]+$/.test(code.textContent));
+  code.classList.toggle('long', /\S{36}/.test(code.textContent));
+});
 document.querySelectorAll('td').forEach(cell => { cell.dataset.column = cell.closest('table')?.rows[0].cells[cell.cellIndex].textContent; });
 document.querySelector('.contents')?.scrollTo(0, (/** @type {HTMLElement | null} */ (document.querySelector('[aria-current]'))?.offsetTop ?? 0) - innerHeight * 0.7);
 

@@ -6,6 +6,7 @@
 
 const HITS_MAX = 20;
 const TERMS_MAX = 60;
+const STEM_LENGTH_MIN = 6;
 
 /** The share of a term's score that counts if it is not in a passage, but elsewhere in its section. */
 const NEARBY = 0.5;
@@ -16,7 +17,7 @@ const SYNONYMS = [
   'row record message event', 'column field', 'target sink destination', 'folder directory', 'setting config configuration option property',
   'slow fast performance speed throughput', 'large larger big huge size', 'delete remove drop', 'refuse reject deny', 'mend fix repair',
   'login authentication credentials', 'tls ssl encrypt', 'mirror cdc replicate sync', 'container docker', 'postgresql postgres',
-  'password secret', 'change alter modify',
+  'password secret', 'change alter modify', 'separator delimiter',
 ];
 
 /** These words of a question say nothing about its subject. */
@@ -30,7 +31,7 @@ const stems = new Map();
  * @param {string} text
  */
 function termsOf(text) {
-  return (text.replace(/['’]\w{1,2}\b/g, '').match(/[\p{L}\d]+([._-][\p{L}\d]+)*/gu) ?? []).flatMap(word => {
+  return (text.replace(/(?<=\p{L})['’]\w{1,2}\b/gu, '').match(/[\p{L}\d]+([._-][\p{L}\d]+)*/gu) ?? []).flatMap(word => {
     const known = stems.get(word) ?? [...new Set([word, ...word.split(/[._-]|(?<=\p{Ll})(?=\p{Lu}\p{Ll})/u)])]
       .map(part => new lunr.Token(part.toLowerCase(), {}))
       .filter(token => lunr.stopWordFilter(token))
@@ -45,7 +46,7 @@ function termsOf(text) {
  * @param {Section} section
  */
 function weightOf({ page }) {
-  if (page.startsWith('guide/')) return 1.8;
+  if (page.startsWith('guide/')) return 1.5;
   return /^(design\/|architecture$|changelog$|index$)/.test(page) ? 0.6 : 1;
 }
 
@@ -78,6 +79,8 @@ function createSearch() {
     synonyms.find(words => words.includes(term))?.forEach(word => add(word, SYNONYM));
     if (scores.size === 0) add(term, SYNONYM, { wildcard: lunr.Query.wildcard.TRAILING });
     if (scores.size === 0 && term.length > 4) add(term, SYNONYM, { editDistance: 1 });
+    // An unfinished word may be longer than its stem.
+    for (let end = term.length - 1; scores.size === 0 && end >= STEM_LENGTH_MIN; end--) add(term.slice(0, end), SYNONYM);
     return scores;
   }
 
@@ -91,10 +94,23 @@ function createSearch() {
     return new Map(ids.map(id => [id, Math.log(entries.length / ids.length) / 2]));
   }
 
+  /**
+   * Scores the passages with a name that is a stop word, such as `--from` or `every`. A passage that begins with it comes first.
+   * @param {string} name
+   * @returns {Scores}
+   */
+  function withName(name) {
+    return new Map(entries.flatMap(({ passage }, id) => {
+      const at = passage.text.split(/[^\w-]+/).indexOf(name);
+      return at < 0 ? [] : [[id, 1 / (1 + at)]];
+    }));
+  }
+
   return (/** @type {string} */ query) => {
     const terms = termsOf(query).filter((term, _, all) => all.length === 1 || !fillers.includes(term)).slice(0, TERMS_MAX);
     const pairs = terms.slice(1).map((term, i) => `${terms[i]} ${term}`);
-    const parts = [...[...new Set(terms)].map(withTerm), ...[...new Set(pairs)].map(withPair)].map(own => {
+    const names = query.split(/\s+/).filter(word => /\w/.test(word) && (terms.length === 0 || word.startsWith('--')));
+    const parts = [...[...new Set(terms)].map(withTerm), ...[...new Set(pairs)].map(withPair), ...names.map(withName)].map(own => {
       /** @type {Map<Section, number>} */
       const nearby = new Map();
       own.forEach((score, id) => nearby.set(entries[id].section, Math.max(score * NEARBY, nearby.get(entries[id].section) ?? 0)));
