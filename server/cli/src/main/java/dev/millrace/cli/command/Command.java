@@ -47,6 +47,11 @@ public abstract class Command {
      */
     public abstract int execute(Invocation invocation) throws Exception;
 
+    /** Returns whether the arguments are free text, whose words may look like options. */
+    public boolean takesText() {
+        return false;
+    }
+
     /** Returns the ACLs that this call needs, for the error if the brokers refuse it. Empty if it can't tell. */
     public List<Right> neededRights(Invocation invocation) {
         return List.of();

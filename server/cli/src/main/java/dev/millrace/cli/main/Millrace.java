@@ -176,7 +176,7 @@ public final class Millrace {
                     .setAllowPartialMatching(false)
                     .setStripLeadingAndTrailingQuotes(false)
                     .get()
-                    .parse(options, arguments);
+                    .parse(options, arguments, command.takesText());
         } catch (UnrecognizedOptionException e) {
             String option = e.getOption().split("=", 2)[0];
             List<String> names =

@@ -42,6 +42,11 @@ public final class DocsCommand extends Command {
     }
 
     @Override
+    public boolean takesText() {
+        return true;
+    }
+
+    @Override
     public int execute(Invocation invocation) throws UsageException {
         Optional<String> out = invocation.value("out");
         String words = String.join(" ", invocation.arguments()).strip();

@@ -35,9 +35,9 @@ class DocsCommandTest {
 
     @Test
     void prints_the_address_of_a_search_and_leads_a_browser_there() throws Exception {
-        List<String> lines = millrace(0, false, "docs", "dead", "\"letters\"");
+        List<String> lines = millrace(0, false, "docs", "dead", "\"letters\"", "--all");
 
-        String search = "index.html?q=dead+%22letters%22";
+        String search = "index.html?q=dead+%22letters%22+--all";
         assertThat(lines).contains(folder.resolve("manual").toUri() + search);
         assertThat(folder.resolve("manual/open.html")).content().contains("url=" + search + "\"");
         assertThat(folder.resolve("manual/index.html")).isNotEmptyFile();
