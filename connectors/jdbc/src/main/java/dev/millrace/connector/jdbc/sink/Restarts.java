@@ -136,7 +136,7 @@ final class Restarts {
         if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
             LOG.warn(
-                    "The target has rows of an earlier run or server, or of before the topic {} was created again. Such topics"
+                    "The target has rows from an earlier run, server or topic. {} and any other new topic"
                             + " are written from their beginning, so rows that the source has lost meanwhile stay:"
                             + " millrace verify finds them, and --repair removes them.",
                     stale.partition().topic());

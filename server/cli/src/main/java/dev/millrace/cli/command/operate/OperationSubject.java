@@ -113,7 +113,9 @@ public final class OperationSubject {
         }
         if (request.action() != Action.VERIFY) {
             throw new UsageException(name + " is a folder that has been run, and may be a deployed pipeline too: write "
-                    + ShellText.quote("./" + name) + " for the run, or add --url for the pipeline");
+                    + ShellText.quote("./" + name)
+                    + " for the run, or add --url for the pipeline, or write --deployment "
+                    + ShellText.quote(name));
         }
         boolean isDeployed = RestCommand.namedUrl(invocation).isPresent();
         invocation.progress(

@@ -169,8 +169,9 @@ public final class PostgresLog implements ChangeLog {
         open.slot().drop();
         publicationVersion = open.publication().version();
         if (publicationVersion.isEmpty()) {
-            throw new NoLogException("the user may not publish tables; as their owner, run: "
-                    + open.publication().creation());
+            throw new NoLogException(
+                    "the user may not publish tables; as their owner, with CREATE on the database, run: "
+                            + open.publication().creation());
         }
         Requirements.warnOfUnreadSlots(open.sql());
         Requirements.warnOfOpenTransactions(open.sql());
