@@ -12,7 +12,7 @@
 
   <artifactId>millrace-example-tests</artifactId>
   <name>Millrace :: examples :: tests</name>
-  <description>Tests only: the commands of the tutorial and the examples, run from the package; killed processes; the manual's links.</description>
+  <description>Tests only: the commands of the guide and the examples, run from the package; killed processes; the manual's links.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

@@ -20,7 +20,7 @@ record Tweet(Optional<Instant> createdAt, Optional<String> text, Optional<Long> 
     /** Topics refuse a time that is more than an hour ahead of the broker's clock, which may differ from this one. */
     private static final Duration AHEAD_MAX = Duration.ofMinutes(55);
 
-    // The tweet's time becomes that of the results. One that their topics refuse would stop the job for good.
+    // The results get the tweet's time. If their topics refused it, the job would stop for good.
     Tweet {
         if (createdAt.filter(Instant.EPOCH::isAfter).isPresent()) {
             throw new IllegalArgumentException("created_at is before 1970");

@@ -35,7 +35,7 @@ public final class ApiClient {
     private final Map<String, Long> limitedUntilMsByPath = new HashMap<>();
     private final String userAgent;
     private final Token token;
-    private final HttpErrors failures;
+    private final HttpErrors errors;
     private final Duration timeout;
     private final int messageLengthMax;
     private final Time time;
@@ -43,7 +43,7 @@ public final class ApiClient {
     public ApiClient(String userAgent, Token token, Duration timeout, int messageLengthMax, Time time) {
         this.userAgent = userAgent;
         this.token = token;
-        this.failures = new HttpErrors(token);
+        this.errors = new HttpErrors(token);
         this.timeout = timeout;
         this.messageLengthMax = messageLengthMax;
         this.time = time;
@@ -68,7 +68,7 @@ public final class ApiClient {
     /** Opens a WebSocket, without the token. */
     public WebSocketStream webSocket(String url) throws DisconnectException, InterruptedException {
         URI uri = URI.create(url);
-        Inbox<WebSocketStream.Fragment> inbox = new Inbox<>(timeout.toMillis(), failures);
+        Inbox<WebSocketStream.Fragment> inbox = new Inbox<>(timeout.toMillis(), errors);
         CompletableFuture<WebSocket> opening = client.newWebSocketBuilder()
                 .header("User-Agent", userAgent)
                 .connectTimeout(timeout)
@@ -85,13 +85,13 @@ public final class ApiClient {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof WebSocketHandshakeException refusal) {
                 HttpResponse<?> response = refusal.getResponse();
-                throw failures.ofResponse(
+                throw errors.ofResponse(
                         uri,
                         response.statusCode(),
                         String.valueOf(response.body()),
                         RateLimits.delayMs(response.headers(), time.nowMs()));
             }
-            throw failures.ofError(e);
+            throw errors.ofError(e);
         }
     }
 
@@ -124,15 +124,15 @@ public final class ApiClient {
         try {
             response = client.send(request, HttpResponse.BodyHandlers.ofPublisher());
         } catch (IOException e) {
-            throw failures.ofError(e);
+            throw errors.ofError(e);
         }
         long delayMs = RateLimits.delayMs(response.headers(), time.nowMs());
         if (delayMs > 0) {
             limitedUntilMsByPath.put(path, time.nowMs() + delayMs);
         }
-        var body = new ResponseBody(response.body(), new Inbox<>(timeout.toMillis(), failures), messageLengthMax);
+        var body = new ResponseBody(response.body(), new Inbox<>(timeout.toMillis(), errors), messageLengthMax);
         if (response.statusCode() / 100 != 2) {
-            throw failures.ofResponse(request.uri(), response.statusCode(), errorText(body), delayMs);
+            throw errors.ofResponse(request.uri(), response.statusCode(), errorText(body), delayMs);
         }
         return body;
     }

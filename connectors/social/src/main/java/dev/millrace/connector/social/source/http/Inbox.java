@@ -17,11 +17,11 @@ final class Inbox<T> {
 
     private final BlockingQueue<Signal<T>> signals = new LinkedBlockingQueue<>();
     private final long timeoutMs;
-    private final HttpErrors failures;
+    private final HttpErrors errors;
 
-    Inbox(long timeoutMs, HttpErrors failures) {
+    Inbox(long timeoutMs, HttpErrors errors) {
         this.timeoutMs = timeoutMs;
-        this.failures = failures;
+        this.errors = errors;
     }
 
     void add(T item) {
@@ -48,7 +48,7 @@ final class Inbox<T> {
             throw DisconnectException.network("no data for " + timeoutMs + " ms");
         }
         if (signal.error() != null) {
-            throw failures.ofError(signal.error());
+            throw errors.ofError(signal.error());
         }
         return signal.item();
     }
