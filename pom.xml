@@ -42,14 +42,14 @@
     <kafka.version>4.3.2</kafka.version>
     <!-- The version that kafka-streams uses. -->
     <rocksdb.version>10.1.3</rocksdb.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>2.22.4</jackson.version>
     <weld.version>6.0.4.Final</weld.version>
     <smallrye-config.version>3.17.2</smallrye-config.version>
     <resteasy.version>6.2.16.Final</resteasy.version>
-    <!-- The version that resteasy-undertow brings. -->
-    <undertow.version>2.3.24.Final</undertow.version>
+    <!-- Newer than the one that resteasy-undertow brings: before 2.3.25, requests can be smuggled (CVE-2026-28367 to -28369). -->
+    <undertow.version>2.3.27.Final</undertow.version>
     <avro.version>1.12.2</avro.version>
     <commons-cli.version>1.11.0</commons-cli.version>
     <commonmark.version>0.27.0</commonmark.version>
@@ -368,6 +368,11 @@
       <dependency>
         <groupId>io.undertow</groupId>
         <artifactId>undertow-core</artifactId>
+        <version>${undertow.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.undertow</groupId>
+        <artifactId>undertow-servlet</artifactId>
         <version>${undertow.version}</version>
       </dependency>
       <!-- The reference parser of schemas. Reading bytes and checking compatibility are ours: Avro's are unbounded on bad input. -->
