@@ -3,6 +3,7 @@ package dev.millrace.cli.deploy;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.operations.schemas.SchemaDifference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,23 +61,21 @@ public final class ChangeText {
         return lines;
     }
 
-    /** Returns the lines from the first that differs to the last, with an equal one on each side. */
+    /** Returns the lines that differ, with an equal one on each side, and dots for the equal lines between. */
     private static List<String> changedLines(List<String> before, List<String> after) {
-        int shorter = Math.min(before.size(), after.size());
-        int head = 0;
-        while (head < shorter && before.get(head).equals(after.get(head))) {
-            head++;
-        }
-        int tail = 0;
-        while (head + tail < shorter
-                && before.get(before.size() - 1 - tail).equals(after.get(after.size() - 1 - tail))) {
-            tail++;
-        }
+        List<SchemaDifference.Line> all = SchemaDifference.lines(before, after);
         List<String> lines = new ArrayList<>();
-        before.subList(Math.max(0, head - 1), head).forEach(line -> lines.add("        " + line));
-        before.subList(head, before.size() - tail).forEach(line -> lines.add("  -     " + line));
-        after.subList(head, after.size() - tail).forEach(line -> lines.add("  +     " + line));
-        after.stream().skip(after.size() - tail).limit(1).forEach(line -> lines.add("        " + line));
+        int lastShown = 0;
+        for (int i = 0; i < all.size(); i++) {
+            List<SchemaDifference.Line> near = all.subList(Math.max(0, i - 1), Math.min(all.size(), i + 2));
+            if (near.stream().anyMatch(line -> line.mark() != ' ')) {
+                if (!lines.isEmpty() && lastShown < i - 1) {
+                    lines.add("        ...");
+                }
+                lines.add("  " + all.get(i).mark() + "     " + all.get(i).text());
+                lastShown = i;
+            }
+        }
         return lines;
     }
 

@@ -23,4 +23,18 @@ class ChangeTextTest {
         assertThat(change("a\na", "a\na\na")).containsExactly("  ~ query:", "        a", "  +     a");
         assertThat(change("a\nb", "b")).containsExactly("  ~ query:", "  -     a", "        b");
     }
+
+    @Test
+    void does_not_show_the_lines_between_two_changes_as_changed() {
+        assertThat(change("a\nb\nc\nd\ne", "A\nb\nc\nd\nE"))
+                .containsExactly(
+                        "  ~ query:",
+                        "  -     a",
+                        "  +     A",
+                        "        b",
+                        "        ...",
+                        "        d",
+                        "  -     e",
+                        "  +     E");
+    }
 }

@@ -49,7 +49,8 @@ public record SchemaDifference(int from, int to, List<FieldChange> fields, List<
         return changes;
     }
 
-    static List<Line> lines(List<String> old, List<String> current) {
+    /** Returns the lines of both texts, with the common ones once. */
+    public static List<Line> lines(List<String> old, List<String> current) {
         int shorter = Math.min(old.size(), current.size());
         int head = 0;
         while (head < shorter && old.get(head).equals(current.get(head))) {
