@@ -25,7 +25,7 @@ public record ConnectorStatus(String name, Connector connector, List<Task> tasks
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
             String version) {}
 
-    /** The state of a task. Components as in {@link Connector}. */
+    /** The state of a task. Components as in {@link Connector}. The trace of a running task tells why its records are held up. */
     public record Task(
             int id,
             RunState state,

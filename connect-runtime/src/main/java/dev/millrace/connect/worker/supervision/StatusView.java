@@ -137,10 +137,16 @@ public record StatusView(WorkerStorage storage, WorkerGroup group, String worker
         storage.statuses().tasks(connector).forEach((id, status) -> {
             if (!isOrphaned(status) || storage.plan().image().contains(WorkId.of(id))) {
                 tasks.add(new ConnectorStatus.Task(
-                        id.task(), state(status), status.workerId(), status.trace(), status.version()));
+                        id.task(), state(status), status.workerId(), trace(WorkId.of(id), status), status.version()));
             }
         });
         return tasks;
+    }
+
+    /** Kafka Connect has no state for a task that runs and passes no records, so its trace has the cause. */
+    private @Nullable String trace(WorkId task, StatusStore.Status status) {
+        Trouble trouble = storage.activities().latest(task).trouble();
+        return state(status) == RunState.RUNNING && trouble != null ? trouble.line() : status.trace();
     }
 
     private RunState state(StatusStore.Status status) {

@@ -179,6 +179,11 @@ class TroubleTest {
         }
         assertThat(client(second).get("/connectors/retrying/status").findValuesAsText("state"))
                 .containsOnly("RUNNING");
+        assertThat(client(second)
+                        .get("/connectors/retrying/status")
+                        .at("/tasks/0/trace")
+                        .asText())
+                .matches("retrying since \\S+Z: the queue is away");
         staysInTroubleThroughRestarts();
 
         repaired.complete(null);
