@@ -1,10 +1,13 @@
 package dev.millrace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.main.Millrace;
+import dev.millrace.operations.cluster.ClusterClient;
+import dev.millrace.operations.cluster.topics.TopicChanges;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
@@ -14,17 +17,25 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DeleteTopicsOptions;
+import org.apache.kafka.clients.admin.DeleteTopicsResult;
+import org.apache.kafka.clients.admin.ForwardingAdmin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -280,5 +291,38 @@ class RecordCommandsTest {
         assertThat(test(1, "{value: {id: 7}}", "dropped")).contains("expected no record");
         assertThat(test(1, "{value: {id: 7}}", "{valeu: 1}")).contains(":10: unknown key 'valeu'");
         assertThat(test(1, "{value: {id: 7}}", "{}")).contains("expect takes");
+    }
+
+    /** Sends each change twice, as a client does whose first answer is late. */
+    private static final class RepeatingAdmin extends ForwardingAdmin {
+        RepeatingAdmin() {
+            super(client);
+        }
+
+        @Override
+        public CreateTopicsResult createTopics(Collection<NewTopic> topics, CreateTopicsOptions options) {
+            until(super.createTopics(topics, options).all()::isDone);
+            return super.createTopics(topics, options);
+        }
+
+        @Override
+        public DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
+            until(super.deleteTopics(topics, options).all()::isDone);
+            return super.deleteTopics(topics, options);
+        }
+    }
+
+    @Test
+    void a_change_of_a_topic_succeeds_though_the_client_repeats_its_request() {
+        try (var cluster = new ClusterClient(new RepeatingAdmin(), "", failure -> Optional.empty(), Patience.LIMIT)) {
+            var changes = new TopicChanges(cluster, false);
+
+            assertThat(changes.create("repeated", 3, null, Map.of()).partitions())
+                    .isEqualTo(3);
+            assertThatThrownBy(() -> changes.create("repeated", 3, null, Map.of()))
+                    .hasMessageContaining("already exists");
+            until(() -> cluster.topicNames().contains("repeated"));
+            assertThat(changes.delete(List.of("repeated"))).hasSize(1);
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -32,9 +33,17 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, changes and deletes topics. A dry run makes the same checks, and changes nothing. Any thread. */
+/**
+ * Creates, changes and deletes topics. A dry run makes the same checks, and changes nothing. Any thread.
+ *
+ * <p>The Admin client repeats a request whose answer is late, and the broker refuses the repetition. So each change is checked first, and a
+ * later refusal does not count if the topic is as wanted.
+ */
 public record TopicChanges(ClusterClient client, boolean dryRun) {
     /** A new topic, with the broker's defaults filled in. */
     public record Created(String name, int partitions, int replicationFactor) {}
@@ -77,7 +86,7 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
                         Optional.ofNullable(replicationFactor).map(Integer::shortValue))
                 .configs(settings);
         CreateTopicsResult result =
-                client.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(dryRun));
+                client.admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true));
         try {
             client.get("create topic " + name, result.all());
         } catch (ClusterException e) {
@@ -88,10 +97,33 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
         }
         // The broker tells its defaults only to a user who may read the topic's settings.
         Deadline deadline = client.deadline();
-        return new Created(
+        var created = new Created(
                 name,
                 deadline.await(result.numPartitions(name)).orElse(topic.numPartitions()),
                 deadline.await(result.replicationFactor(name)).orElse((int) topic.replicationFactor()));
+        if (!dryRun) {
+            awaitPartitions(
+                    "create topic " + name,
+                    client.admin().createTopics(List.of(topic)).all(),
+                    name,
+                    created.partitions());
+        }
+        return created;
+    }
+
+    private void awaitPartitions(String action, Future<Void> change, String topic, int partitions) {
+        try {
+            client.get(action, change);
+        } catch (ClusterException e) {
+            boolean mayBeRepeated =
+                    e.getCause() instanceof TopicExistsException || e.getCause() instanceof InvalidPartitionsException;
+            // A broker may not show a new topic yet.
+            if (!mayBeRepeated
+                    || client.describe(List.of(topic)).stream()
+                            .anyMatch(found -> found.partitions().size() != partitions)) {
+                throw e;
+            }
+        }
     }
 
     /** Sets some settings and returns others to their inherited values, all or none. Returns those that differ. */
@@ -142,13 +174,15 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
                     + " partitions, and none can be removed: choose a higher number, or copy it to a new topic");
         }
         if (partitions > present) {
-            client.get(
+            awaitPartitions(
                     "add partitions to topic " + name,
                     client.admin()
                             .createPartitions(
                                     Map.of(name, NewPartitions.increaseTo(partitions)),
                                     new CreatePartitionsOptions().validateOnly(dryRun))
-                            .all());
+                            .all(),
+                    name,
+                    partitions);
         }
         return new Grown(name, present, partitions);
     }
@@ -186,9 +220,10 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
                 names.stream().distinct().map(this::changeable).toList();
         Ranges ranges = Ranges.read(client, topics);
         for (TopicDescription topic : dryRun ? List.<TopicDescription>of() : topics) {
-            client.get(
+            client.getUnless(
+                    UnknownTopicOrPartitionException.class,
                     "delete topic " + topic.name(),
-                    client.admin().deleteTopics(List.of(topic.name())).all());
+                    client.admin().deleteTopics(List.of(topic.name())).all().thenApply(done -> true));
         }
         return topics.stream().map(topic -> removed(topic, ranges)).toList();
     }
