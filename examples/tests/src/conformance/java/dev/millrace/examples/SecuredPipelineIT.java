@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,9 @@ class SecuredPipelineIT {
                             United Kingdom,3,1000325.26
                             """));
             assertThat(terminal.run("bin/millrace tail sales-by-country")).contains("1000325.26");
+            assertThat(terminal.run("bin/millrace preview shop.yaml --connector shop-report --records 1 --timeout "
+                            + Patience.LIMIT.toSeconds()))
+                    .contains("records: 1, dropped: 0, failed: 0");
             String arguments = server.process().info().commandLine().orElseThrow();
             server.stop();
 

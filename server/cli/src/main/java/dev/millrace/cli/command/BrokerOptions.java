@@ -11,7 +11,7 @@ import org.apache.commons.cli.Options;
 /** The options that name a cluster and the settings of its clients. */
 public final class BrokerOptions {
 
-    private static final String DEFAULT_SERVERS = "127.0.0.1:9092";
+    static final String DEFAULT_SERVERS = "127.0.0.1:9092";
 
     private BrokerOptions() {}
 

@@ -11,6 +11,7 @@ import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
+import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -18,6 +19,7 @@ import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -103,17 +105,42 @@ public final class DryRunOptions {
         List<String> overrides = new ArrayList<>(defaults);
         overrides.addAll(invocation.values("override"));
         ServerConfig server = ServerConfig.load(file, overrides);
-        BrokerAccess cluster = BrokerOptions.access(invocation)
-                .orElseGet(
-                        () -> BrokerAccess.of(Objects.requireNonNullElse(server.bootstrapServers(), "127.0.0.1:9092")));
+        BrokerAccess cluster = cluster(invocation, server);
         String brokers = cluster.bootstrapServers();
         cluster.requireOwn("connect.bootstrap.servers", server.connect().get(WorkerConfig.BOOTSTRAP_SERVERS));
         cluster.settings().forEach((name, value) -> overrides.add(0, ServerConfig.CONNECT_PREFIX + name + "=" + value));
         List<String> folders = new ArrayList<>(invocation.values("plugin-path"));
         folders.addAll(MillraceServer.workerConfig(server, brokers).pluginPath());
         overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH + "=" + String.join(",", folders));
-        overrides.add(ServerConfig.CONNECT_PREFIX + WorkerConfig.SCHEMA_REGISTRY_URL + "=" + registryUrl(server));
+        registry(invocation, server, cluster)
+                .forEach((name, value) -> overrides.add(0, ServerConfig.CONNECT_PREFIX + name + "=" + value));
         return MillraceServer.workerConfig(ServerConfig.load(file, overrides), brokers);
+    }
+
+    /** A server's settings come before the environment's login file. */
+    private static BrokerAccess cluster(Invocation invocation, ServerConfig server) throws UsageException {
+        String ofServer = server.bootstrapServers();
+        boolean isConfigured = ofServer != null
+                || invocation.has("config")
+                || server.connect().containsKey(WorkerConfig.BOOTSTRAP_SERVERS);
+        return !isConfigured
+                ? BrokerOptions.accessOrDefault(invocation)
+                : BrokerOptions.access(invocation)
+                        .orElseGet(() ->
+                                BrokerAccess.of(Objects.requireNonNullElse(ofServer, BrokerOptions.DEFAULT_SERVERS)));
+    }
+
+    /** Returns the address and login of the registry: that of a server's settings, or else that of other commands. */
+    private static Map<String, Object> registry(Invocation invocation, ServerConfig server, BrokerAccess cluster)
+            throws UsageException {
+        String url = registryUrl(server);
+        if (invocation.has("config") || !url.equals(RestCommand.DEFAULT_URL)) {
+            return Map.of(WorkerConfig.SCHEMA_REGISTRY_URL, url);
+        }
+        Map<String, Object> client = RegistryOptions.settings(invocation, cluster);
+        Map<String, Object> settings = new HashMap<>(RegistryConfig.accessSettings(client));
+        settings.put(WorkerConfig.SCHEMA_REGISTRY_URL, String.valueOf(client.get(RegistryConfig.URL)));
+        return settings;
     }
 
     /** Returns the schema registry that such a server gives to its converters. */

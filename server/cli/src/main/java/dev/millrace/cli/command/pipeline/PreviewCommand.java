@@ -59,7 +59,9 @@ public final class PreviewCommand extends ResultCommand {
                 .addOption(Command.valued(
                         "timeout", "SECONDS", "The longest wait for the source or the broker. Default: 15."))
                 .addOption(Command.valued(
-                        "bootstrap-servers", "HOST:PORT", "The cluster with a sink's topics. Default: 127.0.0.1:9092."))
+                        "bootstrap-servers",
+                        "HOST:PORT",
+                        "The cluster with a sink's topics. Default: the login file's, or 127.0.0.1:9092."))
                 .addOption(BrokerOptions.commandConfig());
     }
 
