@@ -140,14 +140,17 @@ public record PipelineGraph(
         }
         Long offsets = Sums.of(topics, TopicSummary::records);
         if (offsets == null || offsets > RecordCounts.OFFSETS_MAX) {
-            return offsets == null ? null : new RecordCounts.Count(offsets, false);
+            return offsets == null ? null : new RecordCounts.Count(offsets, false, false);
         }
         // In many small topics, the markers of transactions are a large part of the offsets.
-        List<RecordCounts.Count> each = topics.stream()
-                .map(topic -> Objects.requireNonNull(counts.apply(topic)))
-                .toList();
+        List<RecordCounts.Count> each =
+                topics.stream().map(counts).filter(Objects::nonNull).toList();
+        if (each.size() < topics.size()) {
+            return null;
+        }
         return new RecordCounts.Count(
                 each.stream().mapToLong(RecordCounts.Count::records).sum(),
-                each.stream().allMatch(RecordCounts.Count::exact));
+                each.stream().allMatch(RecordCounts.Count::exact),
+                each.stream().anyMatch(RecordCounts.Count::ofTable));
     }
 }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +49,9 @@ final class SettledCounts {
         counting = cluster.snapshot(this::countWanted);
     }
 
-    /** Returns the last count for the queue of these parts; 0 before the first. */
-    long of(String queue, List<String> parts, Deadline deadline) {
+    /** Returns the last count for the queue of these parts; null before the first. */
+    @Nullable
+    Long of(String queue, List<String> parts, Deadline deadline) {
         Map<String, Long> marks = new HashMap<>();
         cluster.topics()
                 .rows(
@@ -59,14 +61,14 @@ final class SettledCounts {
                         deadline)
                 .forEach((name, topic) -> marks.put(name, Objects.requireNonNullElse(topic.records(), 0L)));
         if (marks.isEmpty()) {
-            return 0;
+            return 0L;
         }
         Counted last = counted.get(queue);
         if (last == null || !last.marks().equals(marks) || last.validity().hasPassed()) {
             wanted.put(queue, marks);
             counting.get(Deadline.after(Duration.ZERO));
         }
-        return last == null ? 0 : last.letters();
+        return last == null ? null : last.letters();
     }
 
     private boolean countWanted() {

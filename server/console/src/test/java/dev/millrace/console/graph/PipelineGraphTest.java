@@ -43,7 +43,7 @@ class PipelineGraphTest {
                 names -> names.stream()
                         .collect(Collectors.toMap(
                                 name -> name, name -> new TopicSummary(name, false, 1, 1, 0, 0, 10L, 0L, 2.0))),
-                (topic, rejecters) -> new RecordCounts.Count(9, true));
+                (topic, rejecters) -> new RecordCounts.Count(9, true, false));
     }
 
     @Test
@@ -75,7 +75,7 @@ class PipelineGraphTest {
                 .filteredOn(node -> node.count() == 199)
                 .singleElement()
                 .satisfies(group -> {
-                    assertThat(group.size()).isEqualTo(new RecordCounts.Count(199 * 9, true));
+                    assertThat(group.size()).isEqualTo(new RecordCounts.Count(199 * 9, true, false));
                     assertThat(group.readers()).containsExactly("copy");
                 });
     }

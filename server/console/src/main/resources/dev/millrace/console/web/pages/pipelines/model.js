@@ -22,7 +22,7 @@ import { format, href } from '../../ui/index.js';
  * @property {string} first
  * @property {number} count
  * @property {Topic[]} topics those that exist
- * @property {{records: number, exact: boolean} | null} size
+ * @property {{records: number, exact: boolean, ofTable?: boolean} | null} size
  * @property {number | null} recordsPerSecond
  * @property {string[]} writers
  * @property {string[]} rejecters
@@ -89,3 +89,13 @@ export const sizeText = (size, digits) => size ? `${size.exact ? '' : '~'}${digi
 
 /** @param {TopicNode} node */
 export const isDeadLetters = node => node.rejecters.length > 0;
+
+/**
+ * Returns the unit of a node's size. The rows of a large or growing table are not counted, and its offsets tell only their changes.
+ * @param {TopicNode} node
+ */
+export function unitOf(node) {
+  if (isDeadLetters(node)) return 'dead letter';
+  if (!node.size?.ofTable) return 'record';
+  return node.size.exact ? 'row' : 'change';
+}

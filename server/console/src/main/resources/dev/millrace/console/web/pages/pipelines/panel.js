@@ -5,7 +5,7 @@ import {
 import { mirrorFigures, phaseCounts } from '../connectors/mirror.js';
 import { pluginLabel, troubleText } from '../connectors/shared.js';
 import { LiveRecords } from '../records/live-records.js';
-import { isDeadLetters, sizeText, toneOf } from './model.js';
+import { isDeadLetters, sizeText, toneOf, unitOf } from './model.js';
 import { partId, topicId } from './pipeline-graph.js';
 
 /** @typedef {import('./model.js').Part} Part */
@@ -99,12 +99,13 @@ function TopicPanel({ node }) {
   const choices = node.topics.map(({ name }) => ({ value: name, label: name }));
   const chosen = useChosenTopic(choices);
   const topic = node.topics.find(({ name }) => name === chosen);
+  const labels = { 'dead letter': 'Pending', record: 'Records', row: 'Rows', change: 'Changes' };
   const estimate = typeof topic?.records === 'number' ? { records: topic.records, exact: topic.records === 0 } : null;
   const figures = html`
     <${Properties} items=${[
       node.count > 1 && ['Topic', chosen],
       ['Rate', format.rate((node.count === 1 ? node : topic)?.recordsPerSecond)],
-      [node.count === 1 && isDeadLetters(node) ? 'Pending' : 'Records', sizeText(node.count === 1 ? node.size : estimate, format.number)],
+      [node.count === 1 ? labels[unitOf(node)] : 'Records', sizeText(node.count === 1 ? node.size : estimate, format.number)],
       ['Size', format.bytes(topic?.sizeBytes)],
       ['Partitions', topic?.partitions],
     ]} />`;

@@ -1,7 +1,7 @@
 import { Graph } from '../../ui/graph.js';
 import { format, html, setQuery, useQuery } from '../../ui/index.js';
 import { pluginLabel } from '../connectors/shared.js';
-import { isDeadLetters, sizeText, toneOf } from './model.js';
+import { isDeadLetters, sizeText, toneOf, unitOf } from './model.js';
 
 /** @typedef {import('./model.js').Part} Part */
 /** @typedef {import('./model.js').TopicNode} TopicNode */
@@ -44,7 +44,7 @@ function topicNode(node) {
   const records = size?.records;
   const letters = isDeadLetters(node);
   const missing = node.topics.length === 0;
-  const amount = `${sizeText(size, format.compact)} ${letters ? 'dead letter' : 'record'}${records === 1 ? '' : 's'}`;
+  const amount = `${sizeText(size, format.compact)} ${unitOf(node)}${records === 1 ? '' : 's'}`;
   const body = html`
     ${count > 1 && html`<span>${format.count(count, 'topic')}</span>`}
     ${missing ? html`<span>Does not exist yet</span>` : html`
