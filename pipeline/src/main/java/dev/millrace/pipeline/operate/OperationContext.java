@@ -15,6 +15,12 @@ public interface OperationContext {
     /** Replaces the line that tells what is going on. It has no values of records. Throws when the operation is to end. */
     void progress(String line) throws InterruptedException;
 
+    /**
+     * Declares the effect of a cancel from here on. An operation begins with {@link Cancellation#atOnce}, and must declare another before
+     * it changes anything. Throws when the operation is to end.
+     */
+    default void onCancel(Cancellation effect) throws InterruptedException {}
+
     /** Returns whether parts run by themselves. On the data of a run, they run only within {@link #runToEnd}. */
     boolean isLive();
 

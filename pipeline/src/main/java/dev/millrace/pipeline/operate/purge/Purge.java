@@ -14,6 +14,7 @@ import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -70,6 +71,9 @@ public final class Purge implements Operation {
         OperationReport run() throws InterruptedException {
             List<String> present = remains.names(Remains.Part::exists);
             if (!request.dryRun()) {
+                context.onCancel(
+                        Cancellation.refused(
+                                "it is deleting the parts and their data, which can't be undone. Wait for its end, and apply the pipeline again"));
                 if (context.isLive()) {
                     stop(present);
                     delete(present);

@@ -16,6 +16,7 @@ import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ final class CatchUp {
     /** A part may retry without end, and the wait for it keeps other operations out. A database's restart is shorter. */
     private static final long RETRYING_MS_MAX = 30_000;
 
+    private static final String GOES_ON = "only its wait has ended, and the parts catch up by themselves";
+
     private final OperationContext context;
     private final ConnectWorker worker;
     private final Suspension suspension;
@@ -66,6 +69,7 @@ final class CatchUp {
             context.runToEnd();
             return Set.of();
         }
+        context.onCancel(Cancellation.atOnce(GOES_ON));
         RunningWorker worker = context.worker().worker();
         try (Consumer<byte[], byte[]> probe = worker.committedReader()) {
             var catchUp = new CatchUp(context, suspension, new Backlog(worker.admin(), probe));
@@ -138,12 +142,14 @@ final class CatchUp {
     }
 
     /** A stop finishes the files, after the last commit. */
-    private void finishFiles(String sink) {
+    private void finishFiles(String sink) throws InterruptedException {
+        context.onCancel(Cancellation.atNextStep(GOES_ON));
         try {
             suspension.stop(List.of(sink));
         } finally {
             suspension.end();
         }
+        context.onCancel(Cancellation.atOnce(GOES_ON));
     }
 
     /** Returns whether a part runs, and all that it waits for. */

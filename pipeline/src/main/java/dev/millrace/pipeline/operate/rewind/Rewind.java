@@ -15,6 +15,7 @@ import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
@@ -66,6 +67,9 @@ public final class Rewind {
 
     /** Runs a request. After {@code CLEAR}, the parts stay stopped. */
     public OperationReport run(OperationRequest request) throws InterruptedException {
+        if (!suspension.connectors().isEmpty()) {
+            context.onCancel(Cancellation.atOnce("an earlier attempt has stopped the parts, so repeat the command"));
+        }
         context.progress("checking topics and targets");
         suspension.requireFree(extent.connectors());
         Stream.concat(extent.jobs().stream(), extent.sinks().stream()).forEach(Rewind::requireEarliest);
@@ -86,6 +90,9 @@ public final class Rewind {
         List<String> ofSinks = List.of();
         if (!request.dryRun()) {
             context.progress("stopping " + String.join(", ", extent.connectors()));
+            context.onCancel(Cancellation.refused(
+                    "it is clearing offsets, state and rows, and the parts can't run on half of them. Wait until they start again;"
+                            + " if a database does not answer, bring it back and repeat the command"));
             try {
                 suspension.stop(extent.connectors());
                 clear(renewal);

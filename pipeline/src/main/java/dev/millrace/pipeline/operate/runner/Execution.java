@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.Secrets;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -40,6 +41,7 @@ final class Execution implements OperationContext {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile String progress = "";
     private volatile @Nullable String endReason;
+    private Cancellation cancellation = Cancellation.atOnce("");
     private long claimCheckedNs = System.nanoTime();
 
     // The latch publishes these.
@@ -67,8 +69,9 @@ final class Execution implements OperationContext {
                     hide(raw.rows()),
                     hide(raw.figures()),
                     raw.destroys() == null ? null : hide(raw.destroys()));
-            report = shown;
-            store(() -> Verification.update(worker, pipeline, request, shown));
+            if (keep(shown)) {
+                store(() -> Verification.update(worker, pipeline, request, shown));
+            }
         } catch (InterruptedException | RuntimeException | Error e) { // A plugin that lacks a class causes an Error.
             fail(e);
         } finally {
@@ -78,7 +81,18 @@ final class Execution implements OperationContext {
         }
     }
 
-    private void fail(Throwable failure) {
+    /** Returns false if a cancel has ended the operation before its report. */
+    private synchronized boolean keep(OperationReport result) {
+        if (runs()) {
+            report = result;
+        }
+        return runs();
+    }
+
+    private synchronized void fail(Throwable failure) {
+        if (!runs()) {
+            return;
+        }
         if (endReason != null) {
             error = "the " + request.label() + " " + endReason;
             return;
@@ -108,7 +122,8 @@ final class Execution implements OperationContext {
     /** @param withValues whether the caller may see values of records */
     OperationState state(boolean withValues) {
         if (runs()) {
-            return new OperationState(id, request, startedMs, hide(progress), null, null);
+            String line = (endReason == null ? "" : "ending after this step: ") + hide(progress);
+            return new OperationState(id, request, startedMs, line, null, null);
         }
         return new OperationState(
                 id,
@@ -132,6 +147,30 @@ final class Execution implements OperationContext {
     /** Has the next {@link #progress} throw. An interrupt would close the files of an embedded database, also for the tasks. */
     void end(String reason) {
         endReason = reason;
+    }
+
+    /** Returns the reason for a refusal; null if the operation has ended, or will at its next step. */
+    synchronized @Nullable String cancel() {
+        if (report != null || error != null) {
+            return null;
+        }
+        if (cancellation.timing() == Cancellation.Timing.REFUSED) {
+            return "the " + request.label() + " can't be cancelled now: " + cancellation.note();
+        }
+        end("was cancelled" + (cancellation.note().isEmpty() ? "" : ": " + cancellation.note()));
+        if (cancellation.timing() == Cancellation.Timing.AT_ONCE) {
+            error = "the " + request.label() + " " + endReason;
+            ended.countDown();
+        }
+        return null;
+    }
+
+    @Override
+    public synchronized void onCancel(Cancellation effect) throws InterruptedException {
+        if (endReason != null) {
+            throw new InterruptedException(endReason);
+        }
+        cancellation = effect;
     }
 
     boolean awaitEnd(long timeoutNs) throws InterruptedException {
@@ -180,6 +219,7 @@ final class Execution implements OperationContext {
     public void runToEnd() throws InterruptedException {
         if (held != null && request.changes()) {
             progress(""); // The run has its own display.
+            onCancel(Cancellation.refused("a run is processing its input, so stop that run"));
             held.runToEnd();
         }
     }

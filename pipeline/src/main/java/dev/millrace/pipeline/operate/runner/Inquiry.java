@@ -2,7 +2,9 @@ package dev.millrace.pipeline.operate.runner;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import java.io.UncheckedIOException;
@@ -14,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the worker that runs an operation for its state, and may cancel it. An id ends with {@code @} and that worker. */
 record Inquiry(String id, boolean withValues, boolean cancels) {
@@ -25,6 +28,11 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
     /** Longer than a dead worker usually stays in its group. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
 
+    private static final String REFUSAL = "refusal";
+
+    /** @param refusal the reason why a cancel is refused. It travels as a further field of the state, which older workers ignore. */
+    record Answer(OperationState state, @Nullable String refusal) {}
+
     static String newId(RunningWorker worker) {
         return UUID.randomUUID() + "@" + worker.statuses().workerId();
     }
@@ -34,7 +42,7 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
     }
 
     /** Returns nothing if the other worker does not know the id, or has left. Waits until it answers or leaves. */
-    Optional<OperationState> send(RunningWorker own) {
+    Optional<Answer> send(RunningWorker own) {
         String request = OperationRunner.PEER_SERVICE + " " + JSON.valueToTree(this);
         long startNs = System.nanoTime();
         // A worker outside its group knows no members.
@@ -46,7 +54,11 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
                         .peers()
                         .call(own.storage().log(), workerId(), request, CALL_TIMEOUT)
                         .join();
-                return reply.isEmpty() ? Optional.empty() : Optional.of(parse(reply, OperationState.class));
+                return reply.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new Answer(
+                                parse(reply, OperationState.class),
+                                parse(reply, JsonNode.class).path(REFUSAL).textValue()));
             } catch (CompletionException e) {
                 Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
                 if (!(cause instanceof TimeoutException) || System.nanoTime() - startNs > SILENCE_MAX.toNanos()) {
@@ -60,9 +72,11 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
         return Optional.empty();
     }
 
-    static String reply(String request, Function<Inquiry, Optional<OperationState>> answer) {
+    static String reply(String request, Function<Inquiry, Optional<Answer>> answer) {
         return answer.apply(parse(request.substring(OperationRunner.PEER_SERVICE.length()), Inquiry.class))
-                .map(state -> JSON.valueToTree(state).toString())
+                .map(found -> JSON.<ObjectNode>valueToTree(found.state())
+                        .put(REFUSAL, found.refusal())
+                        .toString())
                 .orElse("");
     }
 

@@ -45,7 +45,8 @@ public final class OperationRunner implements Operations, AutoCloseable {
     public OperationRunner(ConnectWorker worker, Function<Action, Operation> actions) {
         this.worker = worker;
         this.actions = actions;
-        this.claims = new Claims(worker, id -> find(new Inquiry(id, false, false)));
+        this.claims =
+                new Claims(worker, id -> find(new Inquiry(id, false, false)).map(Inquiry.Answer::state));
     }
 
     /** Tells further operations that the worker is held or, with null, that its parts run by themselves. */
@@ -95,7 +96,7 @@ public final class OperationRunner implements Operations, AutoCloseable {
     private static OperationState join(OperationState rival, OperationRequest request) {
         if (!rival.request().equals(request)) {
             throw RequestRefusedException.conflict("a " + rival.request().label() + " is running since "
-                    + Instant.ofEpochSecond(rival.startedMs() / 1000) + ": wait for its end");
+                    + Instant.ofEpochSecond(rival.startedMs() / 1000) + ": wait for its end, or use millrace cancel");
         }
         return rival;
     }
@@ -138,12 +139,15 @@ public final class OperationRunner implements Operations, AutoCloseable {
 
     /** @param withValues whether the caller may see values of records */
     public OperationState state(String id, boolean withValues) {
-        return require(new Inquiry(id, withValues, false));
+        return require(new Inquiry(id, withValues, false)).state();
     }
 
     @Override
     public void cancel(String id) {
-        require(new Inquiry(id, false, true));
+        String refusal = require(new Inquiry(id, false, true)).refusal();
+        if (refusal != null) {
+            throw RequestRefusedException.conflict(refusal);
+        }
     }
 
     @Override
@@ -155,13 +159,13 @@ public final class OperationRunner implements Operations, AutoCloseable {
         return Verification.last(worker, name);
     }
 
-    private OperationState require(Inquiry inquiry) {
+    private Inquiry.Answer require(Inquiry inquiry) {
         return find(inquiry)
                 .orElseThrow(() -> RequestRefusedException.notFound(
                         "the operation is unknown, or its worker has stopped: start it again"));
     }
 
-    private Optional<OperationState> find(Inquiry inquiry) {
+    private Optional<Inquiry.Answer> find(Inquiry inquiry) {
         return answer(inquiry)
                 .or(() -> inquiry.workerId().equals(worker.worker().statuses().workerId())
                         ? Optional.empty()
@@ -172,12 +176,13 @@ public final class OperationRunner implements Operations, AutoCloseable {
         return Inquiry.reply(request, this::answer);
     }
 
-    private synchronized Optional<OperationState> answer(Inquiry inquiry) {
+    private synchronized Optional<Inquiry.Answer> answer(Inquiry inquiry) {
         Execution execution = executions.get(inquiry.id());
-        if (execution != null && inquiry.cancels()) {
-            execution.end("was cancelled");
+        if (execution == null) {
+            return Optional.empty();
         }
-        return Optional.ofNullable(execution).map(found -> found.state(inquiry.withValues()));
+        String refusal = inquiry.cancels() ? execution.cancel() : null;
+        return Optional.of(new Inquiry.Answer(execution.state(inquiry.withValues()), refusal));
     }
 
     /** Ends the operations. A late operation fails with the worker's clients. */

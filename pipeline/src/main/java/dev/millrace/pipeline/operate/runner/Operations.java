@@ -11,7 +11,7 @@ public interface Operations {
 
     OperationState state(String id);
 
-    /** Has an operation end at its next step. Any thread. */
+    /** Ends an operation, at once or at its next step. Refuses during a step that can't be undone. Any thread. */
     void cancel(String id);
 
     /** Returns the operations that run on the pipeline of a name, without dry runs. */

@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  */
 final class Inspection implements AutoCloseable {
 
+    private static final String PARTLY_REPAIRED =
+            "its changes so far stay, and millrace verify lists the remaining differences";
+
+    private final OperationContext context;
     private final ConnectWorker worker;
     private final DeployedPipeline pipeline;
     private final Pulse pulse;
@@ -36,6 +41,7 @@ final class Inspection implements AutoCloseable {
     private final List<SinkCheck> sinks;
 
     Inspection(OperationRequest request, OperationContext context) {
+        this.context = context;
         this.worker = context.worker();
         this.pipeline = DeployedPipeline.of(worker, request.name());
         this.pulse = new Pulse(context);
@@ -176,6 +182,7 @@ final class Inspection implements AutoCloseable {
         for (SinkCheck sink : sinks) {
             if (sink.hasDifferences() && !sink.findings.hasBacklog()) {
                 pulse.step("stopping " + sink.part.connector());
+                context.onCancel(Cancellation.atNextStep(PARTLY_REPAIRED));
                 try {
                     suspension.stop(List.of(sink.part.connector()));
                     repairs.mend(
@@ -186,6 +193,7 @@ final class Inspection implements AutoCloseable {
                 } finally {
                     suspension.end();
                 }
+                context.onCancel(Cancellation.atOnce(PARTLY_REPAIRED));
             }
         }
     }

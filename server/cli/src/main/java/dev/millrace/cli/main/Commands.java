@@ -31,6 +31,7 @@ import dev.millrace.cli.command.offsets.OffsetsGetCommand;
 import dev.millrace.cli.command.offsets.OffsetsResetCommand;
 import dev.millrace.cli.command.offsets.OffsetsSetCommand;
 import dev.millrace.cli.command.offsets.OffsetsUndoCommand;
+import dev.millrace.cli.command.operate.CancelCommand;
 import dev.millrace.cli.command.operate.OperationCommand;
 import dev.millrace.cli.command.pipeline.CopyCommand;
 import dev.millrace.cli.command.pipeline.ExplainCommand;
@@ -124,7 +125,8 @@ final class Commands {
                         "check and mend results",
                         OperationCommand.verify(),
                         OperationCommand.reload(),
-                        OperationCommand.recompute()),
+                        OperationCommand.recompute(),
+                        new CancelCommand()),
                 Task.of(
                         "Operate",
                         "move a connector's offsets",

@@ -10,6 +10,7 @@ import dev.millrace.cli.command.operate.OperationSubject;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Notes;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -47,6 +48,8 @@ class OperationRunnerTest {
     private static TwoWorkers workers;
 
     private final CountDownLatch finish = new CountDownLatch(1);
+    private final CountDownLatch hanging = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> hasChanged = new CompletableFuture<>();
     private final List<OperationRequest> begun = new CopyOnWriteArrayList<>();
     private final OperationRunner first = runner(workers.first());
     private final OperationRunner second = runner(workers.second());
@@ -86,6 +89,11 @@ class OperationRunnerTest {
             throw new ConnectException("bad value 4711 with " + SECRET);
         }
         DeployedPipeline.of(context.worker(), request.name());
+        for (Cancellation.Timing timing : Cancellation.Timing.values()) {
+            if (request.tables().contains(timing.name())) {
+                hang(context, timing);
+            }
+        }
         while (!request.dryRun() && !finish.await(5, TimeUnit.MILLISECONDS)) {
             context.progress("reading with " + SECRET);
         }
@@ -95,6 +103,25 @@ class OperationRunnerTest {
                 List.of("value 4711"),
                 Map.of("at", List.of(SECRET)),
                 "delete 1 row");
+    }
+
+    /** Waits as for a database that does not answer, and then begins a change. */
+    private void hang(OperationContext context, Cancellation.Timing timing) throws InterruptedException {
+        context.onCancel(new Cancellation(timing, "a note"));
+        hanging.countDown();
+        finish.await();
+        try {
+            context.onCancel(Cancellation.refused("changing"));
+            hasChanged.complete(true);
+        } finally {
+            hasChanged.complete(false);
+        }
+    }
+
+    private OperationState startHanging(Cancellation.Timing timing) throws InterruptedException {
+        OperationState started = first.start(request(Action.RELOAD, "shop", timing.name()));
+        hanging.await();
+        return started;
     }
 
     private static OperationRequest request(Action action, String name, String... tables) {
@@ -133,6 +160,41 @@ class OperationRunnerTest {
 
         assertThat(ended(verify).error()).isEqualTo("the verify of shop was cancelled");
         assertThat(routes.running("shop")).isEmpty();
+    }
+
+    @Test
+    void a_cancel_frees_the_pipeline_of_a_hanging_reader_which_changes_nothing_afterwards() throws Exception {
+        startHanging(Cancellation.Timing.AT_ONCE);
+
+        assertThat(TwoWorkers.run(workers.second(), "cancel", "shop"))
+                .contains("the reload of shop was cancelled: a note");
+
+        OperationState next = second.start(request(Action.REPAIR, "shop"));
+        finish.countDown();
+        assertThat(hasChanged.get()).isFalse();
+        assertThat(ended(next).report()).isNotNull();
+    }
+
+    @Test
+    void a_cancelled_writer_keeps_its_claim_until_its_next_step() throws Exception {
+        OperationState writer = startHanging(Cancellation.Timing.AT_NEXT_STEP);
+
+        second.cancel(writer.id());
+
+        assertThat(second.running("shop")).hasSize(1);
+        finish.countDown();
+        assertThat(ended(writer).error()).endsWith("was cancelled: a note");
+    }
+
+    @Test
+    void a_step_that_cannot_be_undone_refuses_a_cancel_and_goes_on() throws Exception {
+        OperationState clearing = startHanging(Cancellation.Timing.REFUSED);
+
+        assertThatThrownBy(() -> new OperationClient(TwoWorkers.client(workers.second())).cancel(clearing.id()))
+                .hasMessageContaining("the reload of shop can't be cancelled now: a note");
+
+        finish.countDown();
+        assertThat(ended(clearing).report()).isNotNull();
     }
 
     @Test

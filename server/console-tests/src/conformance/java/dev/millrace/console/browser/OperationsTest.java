@@ -72,4 +72,27 @@ class OperationsTest extends BrowserCase {
         assertThat(browser.link()).isEqualTo("#/");
         assertThat(server.get("/console/api/pipelines").body()).doesNotContain("fleeting");
     }
+
+    @Test
+    void counts_the_rows_of_a_table_and_not_its_changes() throws Exception {
+        deploy("counted");
+        server.millrace("reload", "counted", "--yes", "--url", server.url());
+
+        browser.awaitTextIn("[data-node='topic:counteddb.orders']", "2 rows");
+    }
+
+    @Test
+    void cancels_a_verification_that_waits_for_its_database() throws Exception {
+        Shop shop = deploy("locked");
+        try (var source = shop.open("source.db");
+                var lock = source.createStatement()) {
+            lock.execute("BEGIN EXCLUSIVE");
+            browser.click("Verify");
+            confirm("millrace verify locked", "Cancel the verification");
+
+            browser.click("Cancel the verification");
+
+            browser.awaitTextIn("dialog", "verify of locked was cancelled");
+        }
+    }
 }

@@ -23,12 +23,12 @@ record Shop(Path folder) {
         Files.writeString(folder.resolve("pipeline.yaml"), """
                 name: %1$s
                 sources:
-                  %1$sdb: {url: "jdbc:sqlite:source.db", mirror: true, follow: %2$s}
+                  %1$sdb: {url: "jdbc:sqlite:source.db?busy_timeout=%3$d", mirror: true, follow: %2$s}
                 jobs:
                   pick: {source: Pick.java}
                 sinks:
                   report: {url: "jdbc:sqlite:target.db"}
-                """.formatted(name, follows));
+                """.formatted(name, follows, Patience.LIMIT_MS));
         Files.writeString(folder.resolve("Pick.java"), """
                 import dev.millrace.streams.*;
 
@@ -51,7 +51,7 @@ record Shop(Path folder) {
                 folder.resolve(file), Files.readString(folder.resolve(file)).replace(before, after));
     }
 
-    private Connection open(String database) throws SQLException {
+    Connection open(String database) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:sqlite:" + folder.resolve(database) + "?busy_timeout=" + Patience.LIMIT_MS);
     }

@@ -93,7 +93,8 @@ public record OperationCall(Invocation invocation, Operations operations) {
     /** At Ctrl-C, a change goes on: half of it would leave parts stopped. */
     private void leave(OperationState state, boolean isOwn, Console console) {
         if (state.request().changes() || !isOwn) {
-            console.line("the " + state.request().label() + " goes on: the same command joins it");
+            console.line("the " + state.request().label()
+                    + " goes on: the same command joins it, and millrace cancel ends it");
             return;
         }
         try {

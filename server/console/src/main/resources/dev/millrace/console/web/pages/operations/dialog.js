@@ -17,6 +17,15 @@ export const ACTIONS = {
   purge: { label: 'Purge', needs: 'administer', word: 'delete', effect: 'Deletes the parts with their topics, groups, offsets, schemas and state. Targets stay.' },
 };
 
+/** @param {{state: State, kind?: 'quiet'}} props */
+export function CancelButton({ state, kind }) {
+  const action = state.request.action.toLowerCase();
+  const verifies = action === 'verify';
+  return html`
+    <${Button} kind=${kind} needs=${verifies ? 'operate' : 'administer'}
+      onClick=${() => cancel(state).then(refreshAll, failure => toast(messageOf(failure), 'bad'))}>Cancel the ${verifies ? 'verification' : action}<//>`;
+}
+
 /** @param {ReturnType<typeof useOperation>} props */
 function Outcome({ state, error }) {
   if (error) return html`<${ErrorNotice} error=${error} />`;
@@ -66,8 +75,7 @@ function Progress({ action, started, onRepair, onClose }) {
           ${differs && missingRole('administer') && html`<p class="muted">The keys and values of the rows need the role administer.</p>`}
         </div>
         <footer class="row">
-          ${running && verifies && html`
-            <${Button} needs="operate" onClick=${() => cancel(state).catch(failure => toast(messageOf(failure), 'bad'))}>Stop verifying<//>`}
+          ${running && html`<${CancelButton} state=${state} />`}
           ${differs && html`<${Button} needs="administer" onClick=${onRepair}>Repair<//>`}
           <${Button} kind="primary" data-focus="" onClick=${onClose}>Close<//>
         </footer>

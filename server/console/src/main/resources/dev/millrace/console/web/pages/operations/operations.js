@@ -1,5 +1,5 @@
 import { Button, Code, ErrorNotice, format, html, Notice, path, Status, useApi, useState } from '../../ui/index.js';
-import { ACTIONS, OperationDialog } from './dialog.js';
+import { ACTIONS, CancelButton, OperationDialog } from './dialog.js';
 
 /** @typedef {import('./operation.js').Action} Action */
 /** @typedef {import('./operation.js').State} State */
@@ -45,6 +45,7 @@ export function RunningOperations({ name }) {
       <${Notice} key=${state.id}>
         A ${actionOf(state)} of ${state.request.name} is running since ${format.time(state.startedMs)}.${' '}
         ${actionOf(state) in ACTIONS && html`<${Button} kind="quiet" onClick=${() => setShown(state)}>Show its progress<//>`}
+        <${CancelButton} kind="quiet" state=${state} />
       <//>`)}
     ${shown && html`<${OperationDialog} action=${actionOf(shown)} name=${shown.request.name} running=${shown} onClose=${() => setShown(null)} />`}`;
 }
