@@ -64,6 +64,7 @@ sinks:
     url: ${elasticsearch}
     from: popular-tweets
     table: popular-tweets
+    events: upsert                           # a tweet that comes again replaces its document
     select: {created_at: timestamp}
 
 topics:

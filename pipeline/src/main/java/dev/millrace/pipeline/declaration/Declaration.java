@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
 import java.nio.file.Path;
@@ -34,6 +35,10 @@ public record Declaration(
 
     public Map<String, Pipeline.Topic> topics() {
         return pipeline == null ? Map.of() : pipeline.topics();
+    }
+
+    public List<Problem> warnings() {
+        return pipeline == null ? List.of() : pipeline.warnings();
     }
 
     /** Returns the names of the pipeline's streams jobs. */

@@ -1,10 +1,12 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortForm empty in the pipeline of a plan
  * @param hook null without {@code notify:}
  * @param parallelism topics and jobs have their numbers already in the pipeline of a plan
+ * @param warnings those that the expansion of the short form has found
  */
 public record Pipeline(
         String name,
@@ -40,7 +43,8 @@ public record Pipeline(
         Places places,
         ShortForm shortForm,
         @Nullable HookUrl hook,
-        Parallelism parallelism) {
+        Parallelism parallelism,
+        List<Problem> warnings) {
 
     /**
      * The key {@code parallelism}.
@@ -70,6 +74,15 @@ public record Pipeline(
         public boolean isEmpty() {
             return sources.isEmpty() && sinks.isEmpty();
         }
+    }
+
+    /** Returns whether a topic is declared to keep only the last record of each key. */
+    public boolean isCompacted(String topic) {
+        Topic declared = topics.get(topic);
+        return declared != null
+                && declared.config()
+                        .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
     }
 
     public Pipeline withTopics(Map<String, Topic> others) {
@@ -103,7 +116,8 @@ public record Pipeline(
                 places,
                 shortForm,
                 hook,
-                otherParallelism);
+                otherParallelism,
+                warnings);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -61,7 +62,8 @@ final class Sections {
                 root.place().places(),
                 shortForm,
                 HookUrl.of(root.get("notify")),
-                new Pipeline.Parallelism(parallelism, List.of()));
+                new Pipeline.Parallelism(parallelism, List.of()),
+                List.of());
         if (pipeline.topics().isEmpty()
                 && connectors.isEmpty()
                 && pipeline.jobs().isEmpty()
@@ -150,8 +152,17 @@ final class Sections {
                 .map(sink -> new Sink(
                         endpoint(sink),
                         sink.get("from").names(),
-                        sink.get("table").word()))
+                        sink.get("table").word(),
+                        events(sink.get("events"))))
                 .toList();
+    }
+
+    private static Sink.@Nullable Events events(Entry events) {
+        String word = events.word();
+        if (word != null && !word.equals("append") && !word.equals("upsert")) {
+            throw events.place().error("is '" + word + "': set it to append or upsert");
+        }
+        return word == null ? null : Sink.Events.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     private Endpoint endpoint(Entry part) {

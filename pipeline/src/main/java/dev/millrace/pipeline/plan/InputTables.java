@@ -28,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.TopicConfig;
 
 /** The tables of a pipeline that no query writes: those of sources, of jobs in Java, and of other programs. Asks each source once. */
 final class InputTables {
@@ -184,7 +183,7 @@ final class InputTables {
                                         + " does not show them: name its Java file in source:, and write a record there")
                         .columns();
         OutputKeys keys = job.inspection().topics().outputKeys().getOrDefault(topic, OutputKeys.GIVEN);
-        return new Table(topic, topic, columns, List.of(), keys.isTable() || isCompacted(topic));
+        return new Table(topic, topic, columns, List.of(), keys.isTable() || pipeline.isCompacted(topic));
     }
 
     private Table ofOtherProgram(String topic, Map<String, String> reader) {
@@ -192,17 +191,9 @@ final class InputTables {
                 topic,
                 reader,
                 "no registry has " + topic + "-value: register an Avro schema, or set schema.registry.url");
-        boolean changing = isCompacted(topic);
+        boolean changing = pipeline.isCompacted(topic);
         return new Table(
                 topic, topic, rows.columns(), changing && rows.key() != null ? rows.key() : List.of(), changing);
-    }
-
-    private boolean isCompacted(String topic) {
-        Pipeline.Topic declared = pipeline.topics().get(topic);
-        return declared != null
-                && declared.config()
-                        .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
-                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
     }
 
     private DescribedTopic registered(String topic, Map<String, String> reader, String otherwise) {

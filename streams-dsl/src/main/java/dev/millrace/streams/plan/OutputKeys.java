@@ -18,8 +18,14 @@ public enum OutputKeys {
     /** The keys were selected for a join or a window, and many records may have the same. */
     PARTITIONING,
 
-    /** The keys are those of the input, or the program has set them for its output. */
-    GIVEN;
+    /** The program has set the keys, and many records may have the same. */
+    GIVEN,
+    /** Each record has the key of its input record, which has no other result. */
+    INHERITED,
+    /** Each record has the key of its input record, which may have several results. */
+    INHERITED_BY_SEVERAL,
+    /** The records are rows that a query only adds. No two have the same key. */
+    UNIQUE;
 
     /** The way of the key from a node to the sink. */
     private enum Way {
@@ -56,7 +62,39 @@ public enum OutputKeys {
         if (found.contains(PARTITIONING)) {
             return PARTITIONING;
         }
-        return found.isEmpty() || found.contains(GIVEN) ? GIVEN : found.contains(REKEYED_TABLE) ? REKEYED_TABLE : TABLE;
+        if (found.isEmpty() || found.contains(GIVEN)) {
+            return ofEvents(writersOf(topic, plan), plan);
+        }
+        return found.contains(REKEYED_TABLE) ? REKEYED_TABLE : TABLE;
+    }
+
+    /** Finds out where the keys of the events in some sinks come from. */
+    private static OutputKeys ofEvents(List<PlanNode> sinks, TopologyPlan plan) {
+        boolean several = false;
+        Set<PlanNode> seen = new HashSet<>();
+        Queue<PlanNode> open = new ArrayDeque<>(sinks);
+        while (!open.isEmpty()) {
+            PlanNode node = open.remove();
+            Step step = node.step();
+            if (step instanceof RelationStep.Result result && !result.retracts()) {
+                return UNIQUE;
+            } else if (setsKey(step) || step instanceof StreamStep.RunProcessor) {
+                return GIVEN;
+            }
+            boolean isNew = seen.add(node);
+            several |= !isNew || step instanceof StreamStep.FlatMapValues || step.isJoin() || makesTable(step);
+            if (isNew) {
+                open.addAll(upstreamOf(node, plan));
+            }
+        }
+        return several ? INHERITED_BY_SEVERAL : INHERITED;
+    }
+
+    private static boolean makesTable(Step step) {
+        return step instanceof TableStep
+                || step instanceof WindowStep
+                || step instanceof ForeignKeyStep
+                || step instanceof RankStep;
     }
 
     /** Returns null if the operators upstream decide. */
@@ -65,10 +103,7 @@ public enum OutputKeys {
         if (step instanceof RelationStep.Result result) {
             return result.retracts() ? TABLE : GIVEN;
         }
-        if (step instanceof TableStep
-                || step instanceof WindowStep
-                || step instanceof ForeignKeyStep
-                || step instanceof RankStep) {
+        if (makesTable(step)) {
             // A new key may lack the window, and the last result of a key would then hide those of other windows.
             boolean isWindowed =
                     visit.node().lineage().stream().anyMatch(node -> node.step() instanceof WindowStep.Aggregate);

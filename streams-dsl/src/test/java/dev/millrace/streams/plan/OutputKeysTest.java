@@ -68,8 +68,13 @@ class OutputKeysTest {
     }
 
     @Test
-    void the_keys_of_the_input_and_those_for_the_output_are_given() {
+    void events_have_the_keys_of_their_input_unless_the_program_sets_others() {
         assertThat(keysOf(byCustomer)).isEqualTo(OutputKeys.GIVEN);
-        assertThat(keysOf(orders.join(countries, (order, country) -> order))).isEqualTo(OutputKeys.GIVEN);
+        assertThat(keysOf(orders.join(countries, (order, country) -> order)))
+                .isEqualTo(OutputKeys.INHERITED_BY_SEVERAL);
+        assertThat(keysOf(orders.mapValues(order -> order))).isEqualTo(OutputKeys.INHERITED);
+        assertThat(keysOf(orders.flatMapValues(order -> List.of(order, order))))
+                .isEqualTo(OutputKeys.INHERITED_BY_SEVERAL);
+        assertThat(keysOf(orders.merge(orders.mapValues(order -> order)))).isEqualTo(OutputKeys.INHERITED_BY_SEVERAL);
     }
 }

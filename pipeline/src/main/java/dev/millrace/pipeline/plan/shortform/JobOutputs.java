@@ -1,30 +1,55 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.connect.deploy.Problem;
+import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
 import dev.millrace.pipeline.plan.shortform.type.SinkType;
+import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.streams.plan.OutputKeys;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Makes a sink write a row for each result of a join, and one for each key of a table, whether it appends records or replaces them. */
+/**
+ * Makes a sink write a row for each result of a join, and one for each key of a table, whether it appends records or replaces them.
+ * For other events, the sink's key {@code events} decides. Without it they replace each other by their keys, with a warning.
+ */
 final class JobOutputs {
+    private static final Set<OutputKeys> OPEN_TO_CHOICE =
+            Set.of(OutputKeys.GIVEN, OutputKeys.INHERITED, OutputKeys.INHERITED_BY_SEVERAL);
 
+    private final Pipeline pipeline;
+    private final Collection<JobTopics> jobs;
     private final Map<String, OutputKeys> keys = new TreeMap<>();
+    private final Map<Topics, RecordKeys> keysOfSources = new HashMap<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
-    JobOutputs(Collection<JobTopics> jobs) {
-        for (JobTopics job : jobs) {
-            job.outputKeys()
-                    .forEach((topic, own) -> keys.merge(
-                            topic,
-                            own,
-                            (one, other) -> one == other
-                                    ? one
-                                    : one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN));
+    JobOutputs(Pipeline pipeline, Collection<JobTopics> jobs) {
+        this.pipeline = pipeline;
+        this.jobs = jobs;
+        jobs.forEach(job -> job.outputKeys().forEach((topic, own) -> keys.merge(topic, own, JobOutputs::ofBoth)));
+        jobs.forEach(job -> job.outputs().forEach(topic -> keys.putIfAbsent(topic, OutputKeys.GIVEN)));
+    }
+
+    private static OutputKeys ofBoth(OutputKeys one, OutputKeys other) {
+        if (one == other) {
+            return one == OutputKeys.INHERITED ? OutputKeys.INHERITED_BY_SEVERAL : one;
         }
+        return one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN;
+    }
+
+    void addSource(Writer source, RecordKeys own) {
+        source.known().forEach(topics -> keysOfSources.put(topics, own));
     }
 
     /**
@@ -32,17 +57,69 @@ final class JobOutputs {
      *
      * @return the topics that the sink reads from their beginning at each start
      */
-    List<String> addTo(Draft sink, SinkType type, Subscription subscription) {
-        List<String> events = topics(OutputKeys.PARTITIONING::equals, subscription);
-        if (!events.isEmpty() && type.replacesByKey(sink)) {
+    List<String> addTo(Draft sink, Sink.@Nullable Events events, SinkType type, Subscription subscription) {
+        List<String> others = topics(OPEN_TO_CHOICE::contains, subscription).stream()
+                .filter(topic -> !pipeline.isCompacted(topic))
+                .toList();
+        List<String> replaced = others.stream()
+                .filter(topic -> mayRepeatKeys(topic, false, new HashSet<>()))
+                .toList();
+        List<String> appended = new ArrayList<>(topics(OutputKeys.PARTITIONING::equals, subscription));
+        if (events != null && !type.replacesByKey(sink)) {
+            throw sink.endpoint()
+                    .at("events")
+                    .error("is for a table or index whose config says nothing of keys: remove it");
+        } else if (events == Sink.Events.APPEND) {
+            appended.addAll(others);
+        } else if (events == null && type.replacesByKey(sink) && !replaced.isEmpty()) {
+            warnings.add(Problem.warning(
+                    sink.connectorName(),
+                    sink.endpoint().place() + ": events of " + String.join(", ", replaced)
+                            + " with the same key replace each other: give the sink 'events: append' to keep all,"
+                            + " or 'events: upsert' to keep the last of each key"));
+        }
+        if (!appended.isEmpty() && type.replacesByKey(sink)) {
             String transform = sink.transform(
                     "key",
                     "dev.millrace.connector.transforms.DropKey",
                     sink.endpoint().place());
-            sink.set(transform + "topics", String.join(",", events));
+            sink.set(transform + "topics", String.join(",", appended));
         }
         List<String> tables = topics(OutputKeys::isTable, subscription);
         return !tables.isEmpty() && type.keepLastRows(tables, sink) ? tables : List.of();
+    }
+
+    List<Problem> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /**
+     * Returns whether two events may have the same key, if they have their keys from the records of a topic.
+     *
+     * @param several whether one of those records may become several events
+     * @param seen the topics so far, since jobs may form a cycle
+     */
+    private boolean mayRepeatKeys(String topic, boolean several, Set<String> seen) {
+        OutputKeys own = keys.get(topic);
+        if (own == null) {
+            return keysOfSources.entrySet().stream()
+                    .filter(source -> source.getKey().includes(topic))
+                    .map(source ->
+                            source.getValue() == RecordKeys.PRIMARY ? several : source.getValue() != RecordKeys.NONE)
+                    .reduce(Boolean::logicalOr)
+                    .orElse(true);
+        }
+        return switch (own) {
+            case GIVEN, PARTITIONING -> true;
+            case TABLE, REKEYED_TABLE, UNIQUE -> several;
+            case INHERITED, INHERITED_BY_SEVERAL ->
+                !seen.add(topic)
+                        || jobs.stream()
+                                .filter(job -> job.outputs().contains(topic))
+                                .flatMap(job -> job.inputs().stream()
+                                        .filter(input -> !job.global().contains(input)))
+                                .anyMatch(input -> mayRepeatKeys(input, several || own != OutputKeys.INHERITED, seen));
+        };
     }
 
     private List<String> topics(Predicate<OutputKeys> wanted, Subscription subscription) {

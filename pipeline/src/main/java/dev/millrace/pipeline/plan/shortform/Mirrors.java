@@ -60,7 +60,7 @@ final class Mirrors {
 
     /** A job that only passes changes on may take them as a stream. An aggregate or a join would count a row twice. */
     void requireTables(Place place, JobTopics job) {
-        if (job.outputKeys().values().stream().allMatch(OutputKeys.GIVEN::equals)) {
+        if (job.outputKeys().values().stream().noneMatch(keys -> keys.isTable() || keys == OutputKeys.PARTITIONING)) {
             return;
         }
         for (String topic : new TreeSet<>(job.inputs())) {

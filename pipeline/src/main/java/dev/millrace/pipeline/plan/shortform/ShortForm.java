@@ -10,6 +10,7 @@ import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.shortform.type.DatabaseCopies;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
+import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
 import dev.millrace.pipeline.plan.shortform.type.SinkType;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
@@ -50,7 +51,7 @@ public final class ShortForm {
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
         this.collisions = new Collisions(pipeline);
-        this.jobOutputs = new JobOutputs(jobTopics.values());
+        this.jobOutputs = new JobOutputs(pipeline, jobTopics.values());
         this.converters = new Converters(pipeline);
         this.division = new Division(pipeline, jobTopics);
         this.topics = new LinkedHashMap<>(pipeline.topics());
@@ -177,6 +178,7 @@ public final class ShortForm {
         Writer writer = Writer.ofSource(source.endpoint().place(), type, draft.config());
         collisions.checkSource(writer);
         mirrors.addSource(source, draft, writer);
+        jobOutputs.addSource(writer, source.mirror() ? RecordKeys.PRIMARY : type.recordKeys(draft.config()));
         division.noteSource(source, type, draft, writer);
         sources.add(new SourcePart(source, type, draft, writer));
     }
@@ -196,7 +198,7 @@ public final class ShortForm {
         type.translate(sink, input, draft);
         collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
         Expressions.addTo(draft);
-        jobOutputs.addTo(draft, type, subscription).forEach(retention::addReadAgain);
+        jobOutputs.addTo(draft, sink.events(), type, subscription).forEach(retention::addReadAgain);
         boolean keepsLastRows = mirrors.addSink(draft, type, subscription);
         if (!type.takesRepeats(draft)) {
             retention.addAppending(topic -> subscription.reads(topic) && !(keepsLastRows && mirrors.write(topic)));
@@ -361,6 +363,7 @@ public final class ShortForm {
                 new Places(pipeline.places().file(), pipeline.places().lines(), origins),
                 Pipeline.ShortForm.NONE,
                 pipeline.hook(),
-                division.result());
+                division.result(),
+                jobOutputs.warnings());
     }
 }

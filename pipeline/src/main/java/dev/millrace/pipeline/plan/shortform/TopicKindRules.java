@@ -58,7 +58,7 @@ final class TopicKindRules {
                 written.add(new Written(topic, () -> switch (job.outputKeys().getOrDefault(name, OutputKeys.GIVEN)) {
                     case TABLE -> TopicKind.TABLE;
                     case REKEYED_TABLE -> TopicKind.ROWS;
-                    case PARTITIONING, GIVEN -> ofEvents(topic, finite ? TopicKind.ARCHIVE : TopicKind.EVENTS);
+                    default -> ofEvents(topic, finite ? TopicKind.ARCHIVE : TopicKind.EVENTS);
                 }));
             });
         }

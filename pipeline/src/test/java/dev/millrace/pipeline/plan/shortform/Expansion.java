@@ -45,10 +45,14 @@ final class Expansion {
     private Expansion() {}
 
     static Pipeline of(Path folder, String yaml) throws IOException {
+        return of(folder, yaml, Map.of("sum", SUM, "join", JOIN, "enrich", ENRICH, "rank", RANK));
+    }
+
+    static Pipeline of(Path folder, String yaml, Map<String, JobTopics> known) throws IOException {
         Path file =
                 Files.writeString(Files.createDirectories(folder.resolve("job")).resolve(PipelineFile.NAME), yaml);
         Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
-        Map<String, JobTopics> jobs = new HashMap<>(Map.of("sum", SUM, "join", JOIN, "enrich", ENRICH, "rank", RANK));
+        Map<String, JobTopics> jobs = new HashMap<>(known);
         jobs.keySet().retainAll(typed.jobs().keySet());
         return ShortForm.expand(typed, jobs);
     }

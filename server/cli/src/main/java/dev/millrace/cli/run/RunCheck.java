@@ -37,6 +37,7 @@ final class RunCheck {
         try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
             List<Problem> problems = ConnectorCheck.beforeRun(worker, plugins, configs, FoundTables::clashes);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
+            report(part.whole().warnings(), part.plan().connectors(), console);
             return problems.stream().filter(isDeferred).toList();
         }
     }

@@ -36,7 +36,8 @@ class RunServerConfigTest {
                 new Places(Path.of("pipeline.yaml"), Map.of()),
                 Pipeline.ShortForm.NONE,
                 null,
-                Pipeline.Parallelism.ONE);
+                Pipeline.Parallelism.ONE,
+                List.of());
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(
                         options, PipelinePart.of(pipeline, Set.of(), Descriptions.NONE), Path.of("/data"), untilDone)

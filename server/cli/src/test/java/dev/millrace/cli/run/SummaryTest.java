@@ -30,7 +30,8 @@ class SummaryTest {
                 new Places(Path.of("pipeline.yaml"), Map.of()),
                 Pipeline.ShortForm.NONE,
                 null,
-                Pipeline.Parallelism.ONE);
+                Pipeline.Parallelism.ONE,
+                List.of());
     }
 
     private static RunReport summary(Pipeline pipeline, boolean through) {

@@ -11,6 +11,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.command.WaitOptions;
 import dev.millrace.cli.deploy.Deployer;
+import dev.millrace.cli.deploy.Finding;
 import dev.millrace.cli.deploy.HookChange;
 import dev.millrace.cli.deploy.RemoteDescriptions;
 import dev.millrace.cli.deploy.StatusWatch;
@@ -67,6 +68,10 @@ public final class ApplyCommand extends RestCommand {
         boolean dryRun = invocation.has("dry-run");
         StatusWatch watch = WaitOptions.watch(invocation, client);
         Plan plan = plan(invocation, client);
+        plan.declaration()
+                .warnings()
+                .forEach(warning -> invocation.progress(
+                        Finding.of(warning, plan.connectors()).text()));
         if (invocation.has("recompute")) {
             String whole = invocation
                     .value("deployment")

@@ -22,6 +22,7 @@ import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.declaration.PipelineText;
+import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Plan;
@@ -32,10 +33,12 @@ import dev.millrace.server.UserError;
 import dev.millrace.server.config.ProcessAcls;
 import dev.millrace.server.config.RegistrySettings;
 import dev.millrace.sql.translate.Explanation;
+import dev.millrace.streams.plan.OutputKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -85,7 +88,11 @@ public final class ExplainCommand extends ResultCommand {
         // Workers fill in no variables.
         Map<String, String> given = invocation.wantsJson() ? Map.of() : Map.of("data.dir", PipelineText.DATA_DIR);
         Declaration declaration = DeclarationArgument.read(invocation, given);
-        Plan plan = Planner.plan(declaration, declaration.queries()::contains, DryRunOptions.descriptions(invocation));
+        // Plain connectors are explained even if the code of their pipeline's jobs is missing.
+        Pipeline typed = declaration.pipeline();
+        boolean needsJobs = !declaration.queries().isEmpty()
+                || (typed != null && !typed.shortForm().isEmpty());
+        Plan plan = Planner.plan(declaration, job -> needsJobs, DryRunOptions.descriptions(invocation));
         Pipeline pipeline = pipeline(invocation, plan);
         Map<String, Map<String, String>> masked =
                 ConnectorCheck.masked(DryRunOptions.worker(invocation), pipeline.connectors());
@@ -105,9 +112,29 @@ public final class ExplainCommand extends ResultCommand {
             }
             pipeline.parallelism().limits().forEach(limit -> lines.add("# " + limit));
             lines.addAll(columns(plan, invocation));
+            lines.addAll(outputs(plan, pipeline));
             lines.addAll(queries(plan));
         }
         return new Result(bodies, lines);
+    }
+
+    /** Returns comments that say for each topic of a job whether it has events or a table. */
+    private static List<String> outputs(Plan plan, Pipeline pipeline) {
+        List<String> lines = new ArrayList<>();
+        plan.jobs().forEach((name, job) -> {
+            lines.addAll(List.of("", "# " + name + " writes:"));
+            JobTopics topics = job.inspection().topics();
+            for (String topic : new TreeSet<>(topics.outputs())) {
+                OutputKeys keys = pipeline.isCompacted(topic)
+                        ? OutputKeys.TABLE
+                        : topics.outputKeys().get(topic);
+                String kind = keys == null
+                        ? "events, unless the Kafka Streams topology writes a KTable"
+                        : keys.isTable() ? "a table, with the last row of each key" : "events";
+                lines.add("#   " + topic + ": " + kind);
+            }
+        });
+        return lines;
     }
 
     /** Returns the plans of the jobs in SQL as comments. */

@@ -8,6 +8,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Finding;
+import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
@@ -74,10 +75,9 @@ public final class LintCommand extends ResultCommand {
                 .filter(connector -> invocation.has("deep") || needsNoConnection(connector))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
-        Stream<Finding> settings =
-                ConnectorCheck.lint(worker(invocation), configs, deep::contains, FoundTables::clashes).stream()
-                        .map(problem ->
-                                Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
+        List<Problem> problems = ConnectorCheck.lint(worker(invocation), configs, deep::contains, FoundTables::clashes);
+        Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
+                .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
                 configs.size(),
                 Stream.concat(declaration.errors().stream().map(Finding::ofFileError), settings)
