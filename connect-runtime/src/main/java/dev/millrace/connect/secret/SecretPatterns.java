@@ -2,8 +2,11 @@ package dev.millrace.connect.secret;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +41,9 @@ public final class SecretPatterns {
             .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE))
             .toList();
 
+    /** The search takes a second for a megabyte, and a worker looks at the config of a large job many times. */
+    private static final Map<String, List<Span>> SEARCHED = Collections.synchronizedMap(new WeakHashMap<>());
+
     private SecretPatterns() {}
 
     public static boolean isSecretName(String setting) {
@@ -46,6 +52,15 @@ public final class SecretPatterns {
 
     /** Returns the secrets within a value, from left to right. */
     static List<Span> embeddedIn(String value) {
+        List<Span> spans = SEARCHED.get(value);
+        if (spans == null) {
+            spans = search(value);
+            SEARCHED.put(value, spans);
+        }
+        return spans;
+    }
+
+    private static List<Span> search(String value) {
         List<Span> spans = new ArrayList<>();
         var taken = new BitSet();
         for (Pattern pattern : EMBEDDED) {
@@ -58,6 +73,6 @@ public final class SecretPatterns {
             });
         }
         spans.sort(Comparator.comparingInt(Span::start));
-        return spans;
+        return List.copyOf(spans);
     }
 }
