@@ -41,7 +41,7 @@ public final class SqlJob implements Job {
     /** Returns the tables that a value of {@link #PLAN_SETTING} reads. A job in Java may have any text there, which reads none. */
     public static List<Table> tablesIn(@Nullable String plan) {
         try {
-            return plan == null || !plan.startsWith("{\"views\"")
+            return plan == null || !PlanJson.isPlan(plan)
                     ? List.of()
                     : PlanJson.read(plan).tables();
         } catch (SqlException ofLaterRelease) {

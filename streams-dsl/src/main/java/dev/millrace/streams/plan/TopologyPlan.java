@@ -158,6 +158,11 @@ public record TopologyPlan(
         return hasStep(step -> step instanceof RelationStep.Stateful stateful && stateful.expires());
     }
 
+    /** Returns whether the topology is translated from SQL. */
+    public boolean isQuery() {
+        return hasStep(step -> step instanceof RelationStep.Read);
+    }
+
     private boolean hasStep(Predicate<Step> isWanted) {
         return nodes().anyMatch(node -> isWanted.test(node.step()));
     }

@@ -4,14 +4,12 @@ import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.window.WindowQueries;
-import dev.millrace.streams.plan.FirstRelease;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.Step;
 import dev.millrace.streams.plan.SubTopology;
-import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.CommittedNumbers;
 import dev.millrace.streams.process.progress.TaskWatermarks;
 import dev.millrace.streams.state.ProcessorStore;
@@ -52,9 +50,7 @@ public final class OperatorChain implements TaskGraph {
     public OperatorChain(SubTopology sub, TaskSetup task, TaskBlueprint blueprint) {
         this.context = new TaskContext(task, blueprint);
         this.topics = blueprint.topics();
-        this.numbers = new CommittedNumbers(
-                task.committed().values(),
-                topics.plan().time().equals(TimePolicy.BY_RECORDS) && FirstRelease.canBuild(topics.plan()));
+        this.numbers = new CommittedNumbers(task.committed().values(), CommittedNumbers.Overflow.of(topics.plan()));
         for (PlanNode node : sub.nodes()) {
             var setup = new NodeSetup(node, context, blueprint, task.tables(), numbers, nodes);
             Operator operator = setup.build();

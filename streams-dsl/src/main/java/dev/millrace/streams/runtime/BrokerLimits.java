@@ -10,7 +10,7 @@ final class BrokerLimits {
     private static final Map<String, String> MESSAGES = Map.of(
             "The metadata field of the offset request was too large",
             "The brokers refuse the clocks that a task commits with its offsets: "
-                    + "raise offset.metadata.max.bytes there, to 4096 or more.",
+                    + "raise offset.metadata.max.bytes there, or divide the job.",
             "The committing offset data size is not valid",
             "The offsets of one thread are too large for the brokers: "
                     + "raise max.message.bytes of the topic __consumer_offsets, or add threads.",

@@ -70,7 +70,6 @@ final class ChangelogReader implements AutoCloseable {
     /** Starts the restoration of a store, from the checkpoint of its table if it has one, up to an offset or to {@link #LOG_END}. */
     void add(TopicPartition changelog, RestorableStore store, @Nullable LocalTable table, long end) {
         restorations.put(changelog, new Restoration(store, table, end));
-        assign();
     }
 
     /** Stops the restoration of tasks that are gone. */
@@ -193,6 +192,7 @@ final class ChangelogReader implements AutoCloseable {
         if (fresh.isEmpty()) {
             return;
         }
+        assign();
         var lookup = new ChangelogLookup(admin, fresh.keySet());
         for (Map.Entry<TopicPartition, Restoration> each : fresh.entrySet()) {
             Restoration restoration = each.getValue();

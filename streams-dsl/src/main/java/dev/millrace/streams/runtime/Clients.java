@@ -48,6 +48,7 @@ public final class Clients {
     /** A restoration reads records that exist. A fetch at the end of one changelog only holds up the others. */
     private static final int RESTORE_FETCH_WAIT_MS_MAX = 10;
 
+    private static final int BATCH_BYTES = 64 * 1024;
     private static final int POLL_RECORDS_MAX = 1000;
 
     /** Restoring a record takes so little time that the thread's loop around a smaller poll would be a large part of it. */
@@ -64,6 +65,7 @@ public final class Clients {
             ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
 
     final GroupView group;
+    final ManyTopics manyTopics;
     private static final int LEAVE_TIMEOUT_MS = 10_000;
 
     private final Settings settings;
@@ -82,6 +84,7 @@ public final class Clients {
         this.group = new GroupView(
                 Objects.toString(settings.given().get("application.server"), "").strip());
         this.topics = frontEnd.topics();
+        this.manyTopics = ManyTopics.of(topics);
         this.supplier = frontEnd.clients();
         this.processId = processId;
         this.instanceId = settings.applicationId() + "-" + Objects.requireNonNullElse(hosting.instanceId(), processId);
@@ -210,14 +213,16 @@ public final class Clients {
     }
 
     TransactionTimeout transactionTimeout(Clock clock) {
-        return new TransactionTimeout(settings.commitIntervalMs() + commitWaitMsMax, clock::runningMs);
+        return new TransactionTimeout(
+                settings.commitIntervalMs() + commitWaitMsMax + manyTopics.transactionMs(), clock::runningMs);
     }
 
     Producer<byte[], byte[]> producer(int thread, TransactionTimeout timeout) {
         Map<String, Object> config = given(settings, ProducerConfig.configNames(), KnownKeys.PRODUCER_PREFIX);
         config.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, RETRY_BACKOFF_MS);
         config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 100);
-        config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
+        manyTopics.addDefaults(config, BATCH_BYTES);
+        config.putIfAbsent(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
         config.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, compression);
         config.putIfAbsent(CommonClientConfigs.SEND_BUFFER_CONFIG, BUFFER_OF_SYSTEM);
         config.put(ProducerConfig.CLIENT_ID_CONFIG, clientId(thread + "-producer"));

@@ -49,6 +49,7 @@ final class ProducerSession implements RecordCollector, Callback {
     /** Handlers of refused records; added by the producer's own thread. */
     private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
 
+    private boolean lookedUp;
     private boolean inTransaction;
     private long sent;
 
@@ -88,6 +89,14 @@ final class ProducerSession implements RecordCollector, Callback {
             }
         }
         return session;
+    }
+
+    /** Call it when the topics exist, and before the first transaction. */
+    void lookUpOnce(ManyTopics topics) throws InterruptedException {
+        if (!lookedUp) {
+            lookedUp = true;
+            topics.lookUp(producer);
+        }
     }
 
     @Override

@@ -291,6 +291,7 @@ public final class StreamThread implements Runnable {
                 topics.await(TOPIC_CHECK_WAIT_MS);
             }
             if (membership.assignmentIsUsable() && topics.hasPassed()) {
+                open.lookUpOnce(engine.clients.manyTopics);
                 tasks.buildPending(open);
             }
             if (!membership.expectsNewGeneration()) {

@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.EventClock;
+import dev.millrace.streams.plan.FirstRelease;
 import dev.millrace.streams.plan.TimePolicy;
+import dev.millrace.streams.plan.TopologyPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,15 +15,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers that a task commits in the metadata of each of its offsets, such as the clocks of its operators.
- *
- * <p>A task with too many numbers is refused, unless the first release could run its topology. Its clocks or watermarks are then committed as one
- * number for each tag. That release continued all clocks from the partition's time, which is no earlier than the latest of them.
  */
 public final class CommittedNumbers {
 
@@ -31,18 +32,40 @@ public final class CommittedNumbers {
     private final Map<String, Long> committed = new HashMap<>();
     private final Map<String, CommittedLong> numbers = new LinkedHashMap<>();
     private final Map<Character, Group> groups = new LinkedHashMap<>();
-    private final boolean mayCombine;
+    private final List<Function<String, Long>> committedPacked = new ArrayList<>();
+    private final Overflow overflow;
     private final long partitionTimeMs;
+
+    /** How a task commits more than {@value #NUMBERS_MAX} numbers. */
+    public enum Overflow {
+        REFUSE,
+        /**
+         * Commits clocks or watermarks as one number for each tag. That is for the topologies of the first release, which continued all clocks
+         * from the partition's time. That time is no earlier than the latest of them.
+         */
+        COMBINE,
+        /** Commits them as {@link PackedNumbers}. That is for queries, which keep their operators as long as their offsets. */
+        PACK;
+
+        public static Overflow of(TopologyPlan plan) {
+            if (plan.isQuery()) {
+                return PACK;
+            }
+            return plan.time().equals(TimePolicy.BY_RECORDS) && FirstRelease.canBuild(plan) ? COMBINE : REFUSE;
+        }
+    }
 
     /** The numbers of one tag, and the function that makes one of them. */
     private record Group(char tag, List<String> names, BinaryOperator<Long> combiner) {}
 
-    public CommittedNumbers(Collection<@Nullable OffsetAndMetadata> offsets, boolean mayCombine) {
-        this.mayCombine = mayCombine;
+    public CommittedNumbers(Collection<@Nullable OffsetAndMetadata> offsets, Overflow overflow) {
+        this.overflow = overflow;
         long latestMs = EventClock.UNKNOWN;
         for (OffsetAndMetadata offset : offsets) {
-            OffsetMetadata.numbers(offset).forEach((name, number) -> committed.merge(name, number, Math::max));
-            latestMs = Math.max(latestMs, OffsetMetadata.partitionTimeMs(offset));
+            OffsetMetadata.Content content = OffsetMetadata.read(offset);
+            Optional.ofNullable(content.packed()).ifPresent(committedPacked::add);
+            content.numbers().forEach((name, number) -> committed.merge(name, number, Math::max));
+            latestMs = Math.max(latestMs, content.partitionTimeMs());
         }
         partitionTimeMs = latestMs;
     }
@@ -50,6 +73,9 @@ public final class CommittedNumbers {
     /** Returns a number of the store with the given changelog. */
     public CommittedLong open(String changelog, char tag, long initial) {
         String name = nameOf(changelog, tag);
+        if (mayBePacked(name)) {
+            committedPacked.forEach(packed -> committed.merge(name, packed.apply(name), Math::max));
+        }
         var number = new CommittedLong(committed.getOrDefault(name, initial));
         if (numbers.put(name, number) != null) {
             throw new TopologyException("The name of changelog '" + changelog
@@ -58,7 +84,7 @@ public final class CommittedNumbers {
         int spared = groups.values().stream()
                 .mapToInt(group -> group.names().size() - 1)
                 .sum();
-        if (numbers.size() - spared > NUMBERS_MAX) {
+        if (overflow != Overflow.PACK && numbers.size() - spared > NUMBERS_MAX) {
             throw new TopologyException("The operators around changelog '" + changelog
                     + "' have more clocks than the offsets of one task can hold: "
                     + "call repartition() before some of them.");
@@ -68,7 +94,7 @@ public final class CommittedNumbers {
 
     /** Returns a number that may be committed as one with the others of its tag. */
     public CommittedLong openCombinable(String owner, char tag, long initial, BinaryOperator<Long> combiner) {
-        if (mayCombine) {
+        if (overflow == Overflow.COMBINE) {
             groups.computeIfAbsent(tag, first -> new Group(tag, new ArrayList<>(), combiner))
                     .names()
                     .add(nameOf(owner, tag));
@@ -89,8 +115,17 @@ public final class CommittedNumbers {
 
     /** Returns a number that an offset was committed with, or -1. */
     static long read(@Nullable OffsetAndMetadata offset, String owner, char tag) {
-        Map<String, Long> numbers = OffsetMetadata.numbers(offset);
-        return numbers.getOrDefault(nameOf(owner, tag), numbers.getOrDefault(String.valueOf(tag), -1L));
+        OffsetMetadata.Content content = OffsetMetadata.read(offset);
+        String name = nameOf(owner, tag);
+        if (content.packed() != null && mayBePacked(name)) {
+            return content.packed().apply(name);
+        }
+        return content.numbers().getOrDefault(name, content.numbers().getOrDefault(String.valueOf(tag), -1L));
+    }
+
+    /** The watermarks of inputs keep their names, since a task gets a new input when a topic grows. */
+    private static boolean mayBePacked(String name) {
+        return name.charAt(name.length() - 1) != TaskWatermarks.INPUT_TAG;
     }
 
     public EventClock openClock(String changelog, long graceMs, TimePolicy policy) {
@@ -107,6 +142,12 @@ public final class CommittedNumbers {
     public String metadata(long timeMs) {
         var values = new LinkedHashMap<String, Long>();
         numbers.forEach((name, number) -> values.put(name, number.get()));
+        if (overflow == Overflow.PACK && values.size() > NUMBERS_MAX) {
+            var packed = new HashMap<>(values);
+            values.keySet().removeIf(CommittedNumbers::mayBePacked);
+            packed.keySet().removeAll(values.keySet());
+            return OffsetMetadata.of(timeMs, values, PackedNumbers.pack(packed));
+        }
         while (values.size() > NUMBERS_MAX) {
             combineLargestGroup(values);
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskWatermarks {
 
-    private static final char INPUT_TAG = '<';
+    static final char INPUT_TAG = '<';
     private static final char SINK_TAG = '>';
     private static final char BEHIND_TAG = '?';
     private static final String BEHIND_OWNER = "watermarks";

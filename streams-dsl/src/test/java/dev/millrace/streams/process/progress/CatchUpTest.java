@@ -45,7 +45,7 @@ class CatchUpTest {
     }
 
     private void mark(long markMs) {
-        var numbers = new CommittedNumbers(List.of(), false);
+        var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
         new HeldResults(WINDOWS.name(), numbers, true).onSent(markMs);
         committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
     }
@@ -103,7 +103,7 @@ class CatchUpTest {
     @Test
     void time_stands_still_below_a_task_with_deferred_work() {
         CatchUp catchUp = twoLevels(Set.of());
-        var numbers = new CommittedNumbers(List.of(), false);
+        var numbers = new CommittedNumbers(List.of(), CommittedNumbers.Overflow.REFUSE);
         CommittedLong deferred = numbers.open("subscriptions", ForeignKeyStep.Respond.DEFERRED_TAG, 1);
         committed.put(IN, new OffsetAndMetadata(0, numbers.metadata(0)));
         assertThat(quietAsOf(catchUp, 100)).isEqualTo(UNKNOWN);

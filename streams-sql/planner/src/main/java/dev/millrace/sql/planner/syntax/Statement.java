@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Statement(@Nullable String view, List<String> columns, SqlNode query, int line) {
     private static final int NAME_LENGTH_MAX = 255;
+    private static final int VIEWS_MAX = 1_000;
 
     /**
      * Parses one query, or several views.
@@ -35,6 +36,12 @@ public record Statement(@Nullable String view, List<String> columns, SqlNode que
         for (boolean isEmpty = true; isEmpty || !words.peek(0).isEmpty(); ) {
             if (words.skip(";")) {
                 continue;
+            }
+            if (statements.size() == VIEWS_MAX) {
+                throw new SqlException(
+                        "a job has at most " + VIEWS_MAX + " views: move the others to another job",
+                        words.line(),
+                        null);
             }
             isEmpty = false;
             String view = null;

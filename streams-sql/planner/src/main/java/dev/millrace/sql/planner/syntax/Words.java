@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** Splits a text by PostgreSQL's rules, and reads the words in order. Names without quotes are in lower case. */
 final class Words {
     private static final int CHARACTERS_MAX = 500_000;
-    private static final int WORDS_MAX = 30_000;
+    private static final int STATEMENT_WORDS_MAX = 30_000;
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{M}\\p{N}_$]*+");
     private static final Pattern NUMBER = Pattern.compile("(?:\\d++\\.?+\\d*+|\\.\\d++)(?:[eE][+-]?\\d++)?+");
     private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
@@ -32,14 +32,16 @@ final class Words {
     Words(String sql) {
         Matcher word = WORD.matcher(sql);
         int line = 1;
+        int statementStart = 0;
         for (int at = 0; word.find(at); ) {
             int end = word.group().equals("/*") ? endOfComment(sql, at, line) : word.end();
-            if (end > CHARACTERS_MAX || words.size() == WORDS_MAX) {
+            if (end > CHARACTERS_MAX || words.size() - statementStart == STATEMENT_WORDS_MAX) {
                 throw new SqlException("the SQL is too long: split it into several jobs", line, null);
             }
             if (word.group("space") == null) {
                 words.add(word.group("quoted") == null ? word.group().toLowerCase(Locale.ROOT) : word.group());
                 lines.add(line);
+                statementStart = word.group().equals(";") ? words.size() : statementStart;
             }
             for (; at < end; at++) {
                 line += sql.charAt(at) == '\n' ? 1 : 0;
