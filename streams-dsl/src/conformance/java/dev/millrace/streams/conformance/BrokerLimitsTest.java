@@ -7,11 +7,15 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.StreamsBuilder;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.kstream.Consumed;
+import dev.millrace.streams.kstream.KStream;
+import dev.millrace.streams.kstream.Materialized;
 import dev.millrace.streams.kstream.Produced;
+import dev.millrace.streams.kstream.Repartitioned;
 import dev.millrace.streams.kstream.TimeWindows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -90,6 +94,49 @@ class BrokerLimitsTest {
             Awaitility.await().until(() -> cluster.read(out).size() >= 2);
             assertThat(cluster.read(out)).map(record -> record.value().length).startsWith(1, 2);
         }
+    }
+
+    /** The broker refuses the smaller size, and the producer the larger one. */
+    @ParameterizedTest
+    @CsvSource({
+        "repartition, 20000, none, at_least_once",
+        "repartition, 20000, lz4, exactly_once_v2",
+        "changelog, 20000, none, at_least_once",
+        "changelog, 20000, lz4, exactly_once_v2",
+        "changelog, 2000000, lz4, exactly_once_v2"
+    })
+    void a_record_that_is_too_large_for_an_internal_topic_stops_the_application_with_the_remedy(
+            String kind, int bytes, String compression, String guarantee) {
+        String in = cluster.newTopic("in", 1);
+        cluster.produce(in, List.of(new Event("a", "1", 1), new Event("b", "" + bytes, 1), new Event("c", "1", 1)));
+        var builder = new StreamsBuilder();
+        KStream<String, byte[]> values = builder.stream(in, Consumed.with(Serdes.String(), Serdes.String()))
+                .mapValues(size -> randomBytes(Integer.parseInt(size)));
+        if (kind.equals("changelog")) {
+            values.toTable(Materialized.<String, byte[]>as("rows")
+                    .withKeySerde(Serdes.String())
+                    .withValueSerde(Serdes.ByteArray()));
+        } else {
+            values.repartition(Repartitioned.with(Serdes.String(), Serdes.ByteArray()))
+                    .foreach((key, value) -> {});
+        }
+        var settings =
+                Map.of("processing.guarantee", guarantee, "compression.type", compression, "commit.interval.ms", 100);
+
+        try (var instances = new Instances(cluster, builder.build(), settings)) {
+            StreamsApplication instance = instances.start("a");
+            Awaitility.await().until(() -> instance.state() == ApplicationState.ERROR);
+
+            assertThat(instance.failure())
+                    .hasMessageContainingAll(
+                            "A record can't be written to", "-" + kind, "the topic's max.message.bytes");
+        }
+    }
+
+    private static byte[] randomBytes(int size) {
+        byte[] bytes = new byte[size];
+        new Random(1).nextBytes(bytes);
+        return bytes;
     }
 
     private static Topology largeBetweenTiny(String out) {

@@ -19,7 +19,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -173,18 +172,18 @@ final class ProducerSession implements RecordCollector, Callback {
             }
             return;
         }
-        String topic = metadata == null ? "" : metadata.topic() + "-" + metadata.partition();
+        String topic =
+                metadata == null ? "" : metadata.topic() + (metadata.partition() < 0 ? "" : "-" + metadata.partition());
         if (!SendErrors.isRecordsFault(exception)) {
             failure.compareAndSet(
                     null,
                     new DeliveryException("A record was not delivered to " + topic + ": " + exception, exception));
         } else if (!(failure.get() instanceof RecordFailedException)) {
-            String remedy = exception instanceof InvalidTimestampException
-                    ? " Filter out such records, or raise the topic's limit."
-                    : "";
             // The records before it in its batch fail first, with an error that would be retried for ever.
             failure.set(new RecordFailedException(
-                    "A record can't be written to " + topic + ": " + exception.getMessage() + remedy, exception));
+                    "A record can't be written to " + topic + ": " + exception.getMessage()
+                            + SendErrors.remedy(exception),
+                    exception));
         }
     }
 

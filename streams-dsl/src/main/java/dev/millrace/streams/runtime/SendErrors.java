@@ -51,4 +51,14 @@ final class SendErrors {
     static boolean isForHandler(Exception error) {
         return BEYOND_HANDLERS.stream().noneMatch(type -> type.isInstance(error));
     }
+
+    /** Returns the sentence that follows the message of a record's fault, with its blank; empty if no remedy is known. */
+    static String remedy(Exception error) {
+        if (error instanceof RecordTooLargeException) {
+            return " Make the record smaller, or raise the job's producer.max.request.size and the topic's max.message.bytes.";
+        }
+        return error instanceof InvalidTimestampException
+                ? " Filter out such records, or raise the topic's limit."
+                : "";
+    }
 }

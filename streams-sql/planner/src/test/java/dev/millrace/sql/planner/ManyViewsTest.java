@@ -16,7 +16,9 @@ class ManyViewsTest {
 
     private static String views(int count) {
         return IntStream.range(0, count)
-                .mapToObj(number -> "CREATE VIEW over_%d AS SELECT shop, count(*) FROM sales WHERE cents > %d GROUP BY shop;".formatted(number, number))
+                .mapToObj(number ->
+                        "CREATE VIEW over_%d AS SELECT shop, count(*) FROM sales WHERE cents > %d GROUP BY shop;"
+                                .formatted(number, number))
                 .collect(Collectors.joining("\n"));
     }
 
