@@ -15,8 +15,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes and reads the headers of a mirror's records. A job may pass headers on to its results, so those that change a record's
@@ -26,6 +29,8 @@ public final class MirrorRecords {
 
     /** Names the connector, which deletes only its own rows. */
     public static final String OWNER = "__mirror";
+
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorRecords.class);
 
     private final Header owner;
     private final boolean ownsUnmarked;
@@ -138,6 +143,28 @@ public final class MirrorRecords {
         return tombstone;
     }
 
+    /**
+     * Transforms the deleted row in the tombstone of a query's result, as that row was transformed before.
+     *
+     * @param transformed gets the new header, or loses it if the row has never reached the sink
+     */
+    public static void transformDeletedRow(
+            SinkRecord converted, SinkRecord transformed, Function<SinkRecord, @Nullable SinkRecord> transformations) {
+        Mirror.rowInHeader(converted).ifPresent(deleted -> {
+            transformed.headers().remove(Mirror.ROW);
+            try {
+                SinkRecord row = transformations.apply(deleted);
+                if (row != null && row.value() != null) {
+                    transformed.headers().add(Mirror.ROW, row.value(), row.valueSchema());
+                }
+            } catch (RetriableException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                LOG.debug("a deleted row was a bad record: topic={} error={}", converted.topic(), e.getClass());
+            }
+        });
+    }
+
     private static boolean isKeyless(ConsumerRecord<byte[], byte[]> record) {
         Header header = record.headers().lastHeader(Mirror.KEYLESS);
         return header != null && names(header, record.topic());
@@ -148,7 +175,7 @@ public final class MirrorRecords {
         return header.key().startsWith(OWNER)
                 && switch (header.key()) {
                     case OWNER, Mirror.ROW, Mirror.REVISION, Mirror.TRANSACTION -> true;
-                    case Mirror.KEYLESS, Mirror.REPLACES -> !names(header, topic);
+                    case Mirror.KEYLESS, Mirror.ROW_ID, Mirror.REPLACES -> !names(header, topic);
                     case Mirror.REKEYED ->
                         header.value() == null || !new String(header.value(), UTF_8).startsWith(topic + "@");
                     default -> false;

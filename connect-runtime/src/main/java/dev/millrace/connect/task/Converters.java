@@ -1,10 +1,12 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.MirrorRecords;
+import dev.millrace.rows.connect.Mirror;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
@@ -141,6 +143,11 @@ public final class Converters {
     }
 
     private ConnectHeaders headersIn(ConsumerRecord<byte[], byte[]> record) {
-        return headers.fromBroker(record);
+        ConnectHeaders converted = headers.fromBroker(record);
+        Header deleted = record.value() == null ? record.headers().lastHeader(Mirror.ROW) : null;
+        if (deleted != null && converted.lastWithName(Mirror.ROW_ID) != null) {
+            converted.add(Mirror.ROW, values.toConnectData(record.topic(), record.headers(), deleted.value()));
+        }
+        return converted;
     }
 }

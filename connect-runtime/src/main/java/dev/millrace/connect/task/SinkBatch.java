@@ -73,7 +73,8 @@ final class SinkBatch {
         ErrorHandler errors = settings.errors();
         errors.processing(original);
         try {
-            SinkRecord transformed = transformations.apply(converters.fromBroker(original, errors), errors);
+            SinkRecord converted = converters.fromBroker(original, errors);
+            SinkRecord transformed = transformations.apply(converted, errors);
             boolean isRow = transformed != null && transformed.value() != null && original.value() != null;
             if (deletes.keepsBack(partition, position, Outcome.of(transformed))
                     || transformed == null
@@ -83,6 +84,9 @@ final class SinkBatch {
             }
             if (first && TableDescription.isAllOf(transformed)) {
                 settings.counters().ledger().onEmptyTable(position.topic());
+            }
+            if (!isRow) {
+                MirrorRecords.transformDeletedRow(converted, transformed, transformations::apply);
             }
             transformed = MirrorRecords.forSink(original, transformed);
             records.add(

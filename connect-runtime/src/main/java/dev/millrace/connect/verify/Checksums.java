@@ -23,8 +23,8 @@ public final class Checksums implements RowSides {
     public void expected(TargetRow row) {
         hashes.compute(row);
         int bucket = bucket(hashes.key);
-        boolean undoes = row.effect() == TargetRow.Effect.DELETES
-                || (row.effect() == TargetRow.Effect.REPLACES && lastKeys[bucket] == hashes.key);
+        boolean undoes =
+                row.effect().removes() || (row.effect() == TargetRow.Effect.REPLACES && lastKeys[bucket] == hashes.key);
         balances[bucket] += undoes ? RowHasher.mix(hashes.key) : hashes.row;
         lastKeys[bucket] = hashes.key;
     }

@@ -21,6 +21,8 @@ public final class RowComparison implements RowSides, AutoCloseable {
     private static final int KEY = 0;
 
     private static final int GROUP = 1;
+
+    /** In the group of a key, it is shifted left for a bit that marks a retraction. */
     private static final int REFERENCE = 2;
 
     /** The row's part in the balance of its group. In the group of a key, the row's hash, or 0 for a delete. */
@@ -73,7 +75,8 @@ public final class RowComparison implements RowSides, AutoCloseable {
         }
         boolean deletes = row.effect() == TargetRow.Effect.DELETES;
         if (isKnownByKey(row)) {
-            tuples.add(hashes.key, OF_KEY, rows.add(row), deletes ? 0 : hashes.row);
+            long retracts = row.effect() == TargetRow.Effect.RETRACTS ? 1 : 0;
+            tuples.add(hashes.key, OF_KEY, (rows.add(row) << 1) | retracts, deletes ? 0 : hashes.row);
         } else {
             tuples.add(hashes.key, hashes.row, rows.add(row), deletes ? 0 : 1);
         }
@@ -149,7 +152,12 @@ public final class RowComparison implements RowSides, AutoCloseable {
             while (sorted.hasNext() && sorted.peek()[KEY] == key) {
                 long group = sorted.peek()[GROUP];
                 if (group == OF_KEY) {
-                    last = sorted.next();
+                    long[] next = sorted.next();
+                    if ((next[REFERENCE] & 1) == 0) {
+                        last = next;
+                    } else if (next[VALUE] == last[VALUE]) {
+                        last = new long[VALUE + 1];
+                    }
                 } else if (last[VALUE] == group) {
                     balance(sorted, 1, pairs);
                     last = new long[VALUE + 1];
@@ -158,7 +166,7 @@ public final class RowComparison implements RowSides, AutoCloseable {
                 }
             }
             if (last[VALUE] != 0) {
-                pairs.missing(rows.get(last[REFERENCE]));
+                pairs.missing(rows.get(last[REFERENCE] >> 1));
             }
         }
     }

@@ -129,7 +129,12 @@ class MirrorSinkTaskTest {
             }
         }
         batches.add(batch.stream()
-                .map(record -> record.key() + (record.value() == null ? "" : "=" + record.value()))
+                .map(record -> record.key()
+                        + (record.value() == null
+                                ? Mirror.rowInHeader(record)
+                                        .map(row -> "-" + row.value())
+                                        .orElse("")
+                                : "=" + record.value()))
                 .sorted()
                 .collect(Collectors.joining(" ")));
     }
@@ -265,5 +270,17 @@ class MirrorSinkTaskTest {
         commit("1 3");
 
         assertThat(batches).containsExactly("1=a", "1");
+    }
+
+    @Test
+    void the_tombstone_of_a_query_has_its_row_unless_that_was_filtered_out() {
+        for (String row : List.of("yes", "no")) {
+            var tombstone = new ConsumerRecord<byte[], byte[]>("t", 0, log.size(), new byte[] {'1'}, null);
+            tombstone.headers().add(Mirror.ROW_ID, new byte[] {'t'}).add(Mirror.ROW, row.getBytes(UTF_8));
+            log.add(tombstone);
+            commit();
+        }
+
+        assertThat(batches).containsExactly("1-yes", "1");
     }
 }

@@ -159,4 +159,17 @@ class RowComparisonTest {
                 .map(row -> Arrays.asList(row.values()))
                 .toList();
     }
+
+    @Test
+    void a_retraction_removes_only_the_row_with_its_values() {
+        List<TargetRow> changes = List.of(
+                keyed("1", "old"),
+                keyed("1", "new"),
+                row(1, Effect.RETRACTS, "1", "old"),
+                keyed("2", "x"),
+                row(1, Effect.RETRACTS, "2", "x"));
+
+        assertThat(differences(compare(changes, List.of(keyed("1", "new")), false)))
+                .isEmpty();
+    }
 }

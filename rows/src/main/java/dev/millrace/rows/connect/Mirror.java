@@ -39,6 +39,9 @@ public final class Mirror {
     /** The header of a row whose key the worker has made up, since its table has none. */
     public static final String KEYLESS = "__mirror.keyless";
 
+    /** The header of a query's records whose key is a made-up id. The tombstone of a row's last copy has {@link #ROW} too. */
+    public static final String ROW_ID = "__mirror.row.id";
+
     /** The header of a row whose key has had another row before. */
     public static final String REPLACES = "__mirror.replaces";
 
@@ -127,10 +130,12 @@ public final class Mirror {
 
     /** Returns the record that the tombstone of a keyless row deletes; empty for any other. */
     public static Optional<SinkRecord> deletedRow(SinkRecord record) {
-        return Optional.ofNullable(
-                        record.value() == null && isKeyless(record)
-                                ? record.headers().lastWithName(ROW)
-                                : null)
+        return isKeyless(record) ? rowInHeader(record) : Optional.empty();
+    }
+
+    /** Returns a tombstone with its header {@link #ROW} as its value; empty for any other record. */
+    public static Optional<SinkRecord> rowInHeader(SinkRecord record) {
+        return Optional.ofNullable(record.value() == null ? record.headers().lastWithName(ROW) : null)
                 .map(row -> record.newRecord(
                         record.topic(),
                         record.kafkaPartition(),

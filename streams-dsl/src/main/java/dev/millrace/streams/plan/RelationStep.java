@@ -233,22 +233,28 @@ public sealed interface RelationStep extends Step {
     /** Adds a text that identifies each copy of a row. */
     record Identify(State state) implements Stateful {}
 
+    /** A row that has left a {@link Result}. */
+    record Removed(@Nullable Object[] key, @Nullable Object[] row) {}
+
     /**
      * Makes records whose keys and values are rows. A removed row is a tombstone.
      *
      * @param key unique columns; none for records without keys
      * @param width the number of leading columns in a value
      * @param replaces the header of a record whose key has had another row
+     * @param namesRemoved whether a tombstone's value is a {@link Removed} in place of null
      */
     record Result(
             int[] key,
             int width,
             boolean retracts,
+            boolean namesRemoved,
             @Nullable Header replaces,
-            @Nullable EmptyResult empty) implements RelationStep {
+            @Nullable EmptyResult empty)
+            implements RelationStep {
 
         public Result(int[] key, int width, boolean retracts) {
-            this(key, width, retracts, null, null);
+            this(key, width, retracts, false, null, null);
         }
 
         @Override

@@ -81,8 +81,13 @@ public final class OpenSink implements AutoCloseable {
 
     /** Returns a topic's record as the sink's task gets it; null if a transformation drops it. */
     public @Nullable SinkRecord delivered(ConsumerRecord<byte[], byte[]> record) {
-        SinkRecord transformed = transformations.apply(converters.fromBroker(record));
-        return transformed == null ? null : MirrorRecords.forSink(record, transformed);
+        SinkRecord converted = converters.fromBroker(record);
+        SinkRecord transformed = transformations.apply(converted);
+        if (transformed == null) {
+            return null;
+        }
+        MirrorRecords.transformDeletedRow(converted, transformed, transformations::apply);
+        return MirrorRecords.forSink(record, transformed);
     }
 
     /** Returns the same for a row of a source. Converters that keep its schemas are left out, so that their faults show too. */

@@ -19,6 +19,8 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
 import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Headers;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -58,7 +60,7 @@ final class Feed implements AutoCloseable {
         return append(topic, key, struct(fields));
     }
 
-    private static Struct struct(Object... fields) {
+    static Struct struct(Object... fields) {
         SchemaBuilder schema = SchemaBuilder.struct();
         for (int i = 0; i < fields.length; i += 2) {
             schema.field((String) fields[i], schemaOf(fields[i + 1]));
@@ -75,6 +77,10 @@ final class Feed implements AutoCloseable {
     }
 
     Feed append(String topic, Object key, Struct value) {
+        return append(topic, key, value, new ConnectHeaders());
+    }
+
+    Feed append(String topic, Object key, Struct value, Headers headers) {
         TopicPartition partition = partition(topic);
         List<SinkRecord> log = logs.computeIfAbsent(partition, absent -> new ArrayList<>());
         log.add(new SinkRecord(
@@ -86,7 +92,8 @@ final class Feed implements AutoCloseable {
                 value,
                 log.size(),
                 1_000L + log.size(),
-                TimestampType.CREATE_TIME));
+                TimestampType.CREATE_TIME,
+                headers));
         return this;
     }
 

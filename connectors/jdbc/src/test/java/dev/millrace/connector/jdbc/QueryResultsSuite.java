@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.type.LogicalType;
 import java.sql.SQLException;
@@ -26,8 +27,12 @@ import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.ConnectHeaders;
+import org.apache.kafka.connect.header.Headers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The results of queries, whose keys may be null. */
 abstract class QueryResultsSuite {
@@ -222,6 +227,50 @@ abstract class QueryResultsSuite {
                 .isEqualTo(7);
         assertThat(sink.texts("SELECT n FROM counts")).containsExactly("3");
         assertThat(indexes().keySet()).hasSameSizeAs(before).anyMatch("mine"::equalsIgnoreCase);
+    }
+
+    /** Adds or removes a row of a result without a key. */
+    private void sendWithId(boolean adds, String mail, int n) {
+        Struct row = Feed.struct("mail", mail, "shop", 1, "n", n);
+        Headers headers = new ConnectHeaders().addString(Mirror.ROW_ID, "sums");
+        feed.append("sums", mail + n + "-1", adds ? row : null, adds ? headers : headers.addStruct(Mirror.ROW, row));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"mail|''", "mail,shop|''", "mail|mail", "|mail", "|shop,mail"})
+    void the_key_of_the_table_or_the_settings_replaces_the_ids_of_rows(String primaryKey, String declared) {
+        if (primaryKey != null) {
+            sink.database.execute(
+                    "CREATE TABLE sums (mail VARCHAR(9), shop INT, n INT, PRIMARY KEY (" + primaryKey + "))");
+        }
+        List.of("changed", "taken", "gone").forEach(mail -> sendWithId(true, mail, 1));
+        sendWithId(false, "changed", 1);
+        sendWithId(true, "changed", 2);
+        sendWithId(true, "taken", 3);
+        sendWithId(false, "taken", 1);
+        sendWithId(false, "gone", 1);
+        feed.append("sums", "of-a-filtered-row-1", null, new ConnectHeaders().addString(Mirror.ROW_ID, "sums"));
+        Map<String, String> settings = settings();
+        settings.put("pk.fields", declared);
+
+        feed.start(1, settings).drain().flush();
+
+        assertThat(feed.worker.reasons).isEmpty();
+        assertThat(sink.texts("SELECT * FROM sums")).containsExactlyInAnyOrder("changed 1 2", "taken 1 3");
+    }
+
+    @Test
+    void a_key_does_not_replace_another_value_of_its_declared_column() {
+        feed.addWithKey("sums", "a", "mail", "a").addWithKey("sums", "7", "mail", "b");
+        Map<String, String> settings = settings();
+        settings.put("pk.fields", "mail");
+
+        feed.start(1, settings).drain().flush();
+
+        assertThat(sink.texts("SELECT * FROM sums")).containsExactly("a");
+        assertThat(feed.worker.reasons).singleElement().asString().contains("another in its value");
     }
 
     private Map<String, Set<String>> indexes() throws SQLException {

@@ -45,7 +45,7 @@ final class Repairs {
             });
             if (!wanted.isEmpty()) {
                 inputs.read(List.of(sink), (same, record, row) -> {
-                    if (row.effect() != TargetRow.Effect.DELETES && wanted.take(row)) {
+                    if (!row.effect().removes() && wanted.take(row)) {
                         repair.add(record);
                     }
                 });

@@ -24,6 +24,12 @@ public record TargetRow(Layout layout, @Nullable String[] values, Effect effect)
         ADDS,
         REPLACES,
         /** Deletes the row with its key or, without a key, one equal row. */
-        DELETES
+        DELETES,
+        /** Deletes the row with its key, if that has these values. */
+        RETRACTS;
+
+        public boolean removes() {
+            return this == DELETES || this == RETRACTS;
+        }
     }
 }

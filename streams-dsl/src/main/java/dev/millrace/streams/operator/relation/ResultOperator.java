@@ -1,5 +1,7 @@
 package dev.millrace.streams.operator.relation;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
@@ -98,7 +100,9 @@ final class ResultOperator extends RelationOperator {
                 writeWith(
                         tombstones || change.before == null ? null : step.replaces(),
                         change.key,
-                        change.after,
+                        tombstones && step.namesRemoved()
+                                ? new RelationStep.Removed(change.key, requireNonNull(change.before))
+                                : change.after,
                         change.timestampMs);
             }
         }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a view to its topic. */
@@ -66,13 +67,17 @@ final class ResultTranslator {
         Header replaces = new RecordHeader(Mirror.REPLACES, result.topic().getBytes(StandardCharsets.UTF_8));
         Header description = format.description(result);
         var empty = description == null ? null : emptyResult(description, result, kinds, translation.plan.partitions());
+        Serde<?> values = needsRowIds(view) ? new IdentifiedRows(format.resultRows(result)) : format.resultRows(result);
         rows.then(
                         "result " + result.name(),
                         new RelationStep.Result(
-                                Translation.array(key), names.size(), result.changing(), replaces, empty))
-                .then(
-                        "INTO " + result.topic(),
-                        new Step.Sink(result.topic(), format.resultKeys(result), format.resultRows(result)));
+                                Translation.array(key),
+                                names.size(),
+                                result.changing(),
+                                needsRowIds(view),
+                                replaces,
+                                empty))
+                .then("INTO " + result.topic(), new Step.Sink(result.topic(), format.resultKeys(result), values));
     }
 
     /** Appends the key with one form of each number. In another partition, the tombstone of 1.0 could follow the row of 1.00. */

@@ -3,6 +3,7 @@ package dev.millrace.sql.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Node;
@@ -40,6 +41,7 @@ class QueryTopicsTest {
 
     private Map<String, String> config = Map.of();
     private boolean sparse;
+    private List<String> key = List.of("id");
     private TopologyDriver driver;
     private TestOutputTopic<String, String> out;
 
@@ -55,7 +57,7 @@ class QueryTopicsTest {
                 List.of(
                         new Column("id", SqlType.of(ValueType.DECIMAL)),
                         new Column("note", SqlType.of(ValueType.STRING))),
-                List.of("id"),
+                key,
                 true,
                 sparse);
         QueryPlan plan =
@@ -191,5 +193,22 @@ class QueryTopicsTest {
                 .last()
                 .asString()
                 .contains("id:10.00,");
+    }
+
+    @Test
+    void the_tombstone_of_a_row_without_a_key_has_that_row() {
+        key = List.of();
+        start(1);
+        put(new Whole(BigDecimal.ONE, "a"));
+        driver.commit();
+        put(null);
+        driver.commit();
+
+        var records = out.readRecordsToList();
+        assertThat(records).hasSize(2).allMatch(record -> record.headers().lastHeader(Mirror.ROW_ID) != null);
+        assertThat(records.get(1).value()).isNull();
+        assertThat(records.get(1).headers().lastHeader(Mirror.ROW).value())
+                .asString()
+                .isEqualTo(records.get(0).value());
     }
 }

@@ -17,7 +17,7 @@ import java.util.StringJoiner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes one of the equal rows of a table without a key. One thread at a time. */
+/** Deletes a row by all its values, or one of several equal rows. One thread at a time. */
 final class DeletesByValues {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeletesByValues.class);
@@ -40,6 +40,12 @@ final class DeletesByValues {
                 condition.add(dialect.quote(column.name()) + " IS NULL");
                 continue;
             }
+            if (i < row.target().keys()) {
+                for (String indexed : dialect.isKey(column, false)) {
+                    condition.add(indexed);
+                    values.add(value);
+                }
+            }
             condition.add(dialect.isSame(column));
             values.add(value);
             if (dialect instanceof MySqlDialect
@@ -55,7 +61,7 @@ final class DeletesByValues {
                 && meetsRow(connection, dialect.deleteOne(table, condition.toString()), values);
         if (!isDeleted && warned.add(table)) {
             LOG.warn(
-                    "Table {} has no key, and lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
+                    "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                     table);
         }
     }

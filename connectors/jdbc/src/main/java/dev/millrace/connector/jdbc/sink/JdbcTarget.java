@@ -79,7 +79,7 @@ public final class JdbcTarget implements SinkTarget {
         if (config.rowRules().action() == SinkRow.Action.UPDATE) {
             throw new ConnectException("with insert.mode=update, the sink does not decide which rows its tables have");
         }
-        return TableDescription.isAllOf(record)
+        return TableDescription.isAllOf(record) || call(open -> open.rows().deletesNothing(record))
                 ? null
                 : call(open -> open.rows().of(KeylessRows.withoutKey(record)));
     }

@@ -15,6 +15,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
 import java.sql.SQLException;
@@ -415,7 +416,8 @@ final class SinkWriter implements WaitingWriter {
 
     /** Such a delete follows a refused row if the table can't hold its values, and is then done. */
     private boolean isMirroredDelete(SinkRecord record) {
-        return tables.isMirrored(record) && KeylessRows.isDelete(record);
+        return (tables.isMirrored(record) || record.headers().lastWithName(Mirror.ROW_ID) != null)
+                && KeylessRows.isDelete(record);
     }
 
     @Override

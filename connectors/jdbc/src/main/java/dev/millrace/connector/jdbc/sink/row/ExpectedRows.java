@@ -56,6 +56,7 @@ public final class ExpectedRows {
     private final RowRules rules;
     private final Tables tables;
     private final Shapes shapes;
+    private final RowIds ids;
     private final ColumnValues values;
     private final ShapeCache<Mapping> mappings;
     private final Map<String, Written> written = new HashMap<>();
@@ -66,6 +67,7 @@ public final class ExpectedRows {
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
+        this.ids = new RowIds(rules, tables, shapes);
         this.values = new ColumnValues(dialect.types(), rules);
         this.mappings = new ShapeCache<>(rules, shapes, this::mapping);
     }
@@ -128,8 +130,13 @@ public final class ExpectedRows {
                 : TargetRow.Effect.ADDS;
     }
 
+    public boolean deletesNothing(SinkRecord record) throws RowException {
+        return ids.deletesNothing(record);
+    }
+
     /** Takes a result of {@link KeylessRows#withoutKey}. */
-    public TargetRow of(SinkRecord record) throws RowException {
+    public TargetRow of(SinkRecord delivered) throws RowException {
+        SinkRecord record = ids.replace(delivered);
         Mapping mapping = mappings.of(record);
         if (record.value() != null) {
             mapping.written().key = mapping.key();
@@ -151,6 +158,9 @@ public final class ExpectedRows {
             } catch (ValueException e) {
                 throw new RowException("field '" + cell.input().column().name() + "' " + e.reason());
             }
+        }
+        if (delivered.value() == null && record.value() != null) {
+            return new TargetRow(layout, texts, TargetRow.Effect.RETRACTS);
         }
         return new TargetRow(
                 layout, texts, KeylessRows.isDelete(record) ? TargetRow.Effect.DELETES : effect(layout.keys()));

@@ -72,6 +72,7 @@ public final class RowMaker {
     private final RowRules rules;
     private final Tables tables;
     private final Shapes shapes;
+    private final RowIds ids;
     private final ColumnValues columnValues;
     private final ShapeCache<Mapping> mappings;
     private final Set<String> warnings = new HashSet<>();
@@ -83,6 +84,7 @@ public final class RowMaker {
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
+        this.ids = new RowIds(rules, tables, shapes);
         this.columnValues = new ColumnValues(types, rules);
         this.mappings = new ShapeCache<>(rules, shapes, this::firstMapping);
     }
@@ -93,7 +95,7 @@ public final class RowMaker {
         lacksTable.clear();
     }
 
-    /** Returns whether a record is a tombstone for a missing table, whose columns only a row can tell. */
+    /** Returns whether a record is a tombstone for a missing table, whose columns only a row can tell, or for an id that no row has. */
     public boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null || record.key() == null || !rules.deletes() || TableHeader.of(record) != null) {
             return false;
@@ -103,7 +105,7 @@ public final class RowMaker {
             lacks = shapes.keyColumns().isRevocable(record) && tables.find(tables.of(record)) == null;
             lacksTable.put(record.topic(), lacks);
         }
-        return lacks;
+        return lacks || ids.deletesNothing(record);
     }
 
     /**
@@ -111,7 +113,8 @@ public final class RowMaker {
      *
      * @throws RowException when it can't become a row of its table
      */
-    public SinkRow make(SinkRecord record) throws RowException {
+    public SinkRow make(SinkRecord given) throws RowException {
+        SinkRecord record = ids.replace(given);
         Mapping mapping = mappings.of(record);
         Target target = mapping.target();
 
@@ -124,24 +127,25 @@ public final class RowMaker {
         for (Shape.Copy copy : mapping.copies()) {
             ColumnValues.Fitting fitting = fitting(target, copy.index(), copy.field());
             if (!Key.isSame(values[copy.index()], value(record, copy.field(), fitting, mapping, copy.index()))) {
-                throw new RowException(
-                        place(target, copy.index())
-                                + " has one value in the record's key and another in its value; name the key's column with pk.fields");
+                throw new RowException(place(target, copy.index())
+                        + " has one value in the record's key and another in its value; name another column for the key with pk.fields,"
+                        + " or set pk.mode=record_value, which deletes no rows");
             }
         }
-        Long equalRows = KeylessRows.equalRows(record);
+        boolean retracts = given.value() == null && record.value() != null;
+        Long equalRows = retracts ? Long.valueOf(0) : KeylessRows.equalRows(record);
         if (equalRows != null) {
             if (!rules.deletes()) {
                 throw new RowException(
                         "the record deletes a row of table " + target.table() + "; set delete.enabled=true");
             }
             DescribedTables described = tables.growing();
-            if (described != null) {
+            if (described != null && target.keys() == 0) {
                 described.searchIndexes().onDelete(target.table(), target.columns(), values);
             }
             return new SinkRow(
                     SinkRow.Action.DELETE,
-                    new Target(target.definition(), target.columns(), 0),
+                    retracts ? target : new Target(target.definition(), target.columns(), 0),
                     values,
                     null,
                     equalRows);
@@ -158,7 +162,7 @@ public final class RowMaker {
         try {
             TableDescription definition = TableDescription.of(record);
             if (definition != null) {
-                Shape shape = shapes.of(withSchemas(record, definition));
+                Shape shape = shapes.of(ids.replace(withSchemas(record, definition)));
                 tables.alterations().createIfMissing(shape);
                 if (TableDescription.isAllOf(record)) {
                     tables.alterations().addMissingColumns(shape);
@@ -192,6 +196,7 @@ public final class RowMaker {
     public void forget() {
 
         mappings.clear();
+        ids.forget();
         tables.forget();
     }
 
@@ -266,12 +271,13 @@ public final class RowMaker {
     }
 
     /** Widens a column that is too narrow for a refused record, or splits it. Returns whether the record is to be made again. */
-    public boolean grow(SinkRecord record) {
+    public boolean grow(SinkRecord given) {
         DescribedTables described = tables.growing();
-        if (described == null || record.value() == null) {
+        if (described == null || given.value() == null) {
             return false;
         }
         try {
+            SinkRecord record = ids.replace(given);
             Mapping mapping = mappings.of(record);
             Target target = mapping.target();
             for (Shape.Copy copy : mapping.copies()) {

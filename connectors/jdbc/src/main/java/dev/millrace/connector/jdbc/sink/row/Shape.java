@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record the first one
  * @param inputs keys first
- * @param copies the fields that share a column with a part of the key, if the settings don't name that column
+ * @param copies the fields that share a column with a part of the key
  * @param order the order of the columns in a new table; those that it lacks come first
  */
 record Shape(SinkRecord record, TableName table, List<Input> inputs, List<Copy> copies, List<String> order) {

@@ -112,10 +112,17 @@ final class Shapes {
                 && !Fields.areIn(record.key());
     }
 
-    /** Returns the columns of a key with unnamed parts; none if the settings or the key name them all. */
+    /** Returns the columns of a key with unnamed parts; none if the key names them all, or if pk.mode lets it replace a field. */
     private List<KeyColumns.Choice> inferredKey(SinkRecord record, TableName wanted) throws RowException {
         if (infersKey(record)) {
             return List.of(new KeyColumns.Choice(KeyPart.WHOLE, keyColumn(record, wanted)));
+        }
+        List<String> named = rules.primaryKey().fields();
+        if (rules.primaryKey().mode() == PrimaryKey.Mode.AUTO
+                && named.size() == 1
+                && record.key() != null
+                && !Fields.areIn(record.key())) {
+            return List.of(new KeyColumns.Choice(KeyPart.WHOLE, named.get(0)));
         }
         if (!rules.primaryKey().isInferred() || !KeyColumns.hasUnnamedParts(record)) {
             return List.of();

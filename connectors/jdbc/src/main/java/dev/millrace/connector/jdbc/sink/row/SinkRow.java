@@ -31,7 +31,7 @@ public record SinkRow(
 
     /** Returns whether this deletes one row with all these values. */
     public boolean deletesByValues() {
-        return action == Action.DELETE && target.keys() == 0;
+        return action == Action.DELETE && target.keys() < values.length;
     }
 
     /** Returns whether no unique key of the table finds this row. */
@@ -130,10 +130,11 @@ public record SinkRow(
 
     /** Returns an update that sets other columns of this row to null. */
     public SinkRow clearing(List<TableColumn> others) {
-        List<TableColumn> columns = new ArrayList<>(target.columns());
+        int kept = target.keys() == 0 ? values.length : target.keys();
+        List<TableColumn> columns = new ArrayList<>(target.columns().subList(0, kept));
         columns.addAll(others);
         @Nullable Object[] cleared = new Object[columns.size()];
-        System.arraycopy(values, 0, cleared, 0, values.length);
+        System.arraycopy(values, 0, cleared, 0, kept);
         return new SinkRow(Action.UPDATE, target.with(columns), cleared, null);
     }
 }

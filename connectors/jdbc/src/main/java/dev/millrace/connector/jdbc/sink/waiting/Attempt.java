@@ -117,7 +117,7 @@ final class Attempt {
     }
 
     private static boolean replaces(SinkRow later, SinkRow earlier) {
-        return later.action() == SinkRow.Action.DELETE
+        return (later.action() == SinkRow.Action.DELETE && (later.target().keys() == 0 || !later.deletesByValues()))
                 || (later.action() == SinkRow.Action.UPSERT
                         && later.target().columns().containsAll(earlier.target().columns()));
     }

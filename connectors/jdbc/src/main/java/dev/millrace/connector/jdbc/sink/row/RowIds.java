@@ -1,0 +1,100 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.connect.Mirror;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.connect.data.Field;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the made-up id of a query's row by the fields that the settings or the table make the key. Such a row is deleted by all its
+ * values, since another row may have taken its key by then.
+ */
+final class RowIds {
+
+    private final RowRules rules;
+    private final Tables tables;
+
+    /** The schema of the key, which has no fields where the id stays. */
+    private final ShapeCache<Schema> keys;
+
+    RowIds(RowRules rules, Tables tables, Shapes shapes) {
+        this.rules = rules;
+        this.tables = tables;
+        this.keys = new ShapeCache<>(rules, shapes, this::keySchema);
+    }
+
+    /** Returns the record with the table's key. A tombstone that gets another key gets the deleted row as its value. */
+    SinkRecord replace(SinkRecord record) throws RowException {
+        SinkRecord row = hasId(record) ? Mirror.rowInHeader(record).orElse(record) : null;
+        if (row == null
+                || !(row.value() instanceof Struct value)
+                || keys.of(row).fields().isEmpty()) {
+            return record;
+        }
+        var key = new Struct(keys.of(row));
+        if (record.originalKafkaPartition() > 0) {
+            throw new ConnectException("topic " + record.topic() + " has several partitions, so the changes of the key "
+                    + Printable.line(Fields.names(key).toString())
+                    + " have no order; GROUP BY that key, or give the job one partition");
+        }
+        for (Field field : key.schema().fields()) {
+            Optional.ofNullable(value.getWithoutDefault(field.name())).ifPresent(part -> key.put(field, part));
+        }
+        return row.newRecord(
+                row.topic(), row.kafkaPartition(), key.schema(), key, row.valueSchema(), value, row.timestamp());
+    }
+
+    /** Returns whether a tombstone has only an id, which its table can't hold. Its row was filtered out, or an equal one stays. */
+    boolean deletesNothing(SinkRecord record) throws RowException {
+        if (record.value() != null
+                || !hasId(record)
+                || Mirror.rowInHeader(record).isPresent()) {
+            return false;
+        }
+        Catalog.Table table = tables.find(tables.of(record));
+        List<String> key = keyOf(table);
+        return table == null
+                || key.size() > 1
+                || table.columns().values().stream()
+                        .anyMatch(column -> Catalog.match(column.name(), key) != null
+                                && column.type().kind() != ColumnType.Kind.TEXT);
+    }
+
+    void forget() {
+        keys.clear();
+    }
+
+    private boolean hasId(SinkRecord record) {
+        return rules.primaryKey().usesRecordKey()
+                && record.key() instanceof String
+                && record.headers().lastWithName(Mirror.ROW_ID) != null;
+    }
+
+    private List<String> keyOf(Catalog.@Nullable Table table) {
+        return table != null && rules.primaryKey().fields().isEmpty()
+                ? table.primaryKey()
+                : rules.primaryKey().fields();
+    }
+
+    private Schema keySchema(SinkRecord row) throws RowException {
+        SchemaBuilder key = SchemaBuilder.struct();
+        for (String column : keyOf(tables.find(tables.of(row)))) {
+            String field = Catalog.match(column, Fields.names(row.value()));
+            if (field == null) {
+                return SchemaBuilder.struct();
+            }
+            key.field(field, row.valueSchema().field(field).schema());
+        }
+        return key.build();
+    }
+}

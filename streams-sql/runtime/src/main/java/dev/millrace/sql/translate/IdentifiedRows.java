@@ -1,0 +1,46 @@
+package dev.millrace.sql.translate;
+
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.streams.plan.RelationStep;
+import java.nio.charset.StandardCharsets;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the rows of a result whose keys are made-up ids, with the headers that let a sink use another key. */
+record IdentifiedRows(Serde<@Nullable Object[]> rows) implements Serde<Object> {
+
+    /** Ends the id of a row's first copy, which is the last to go. */
+    private static final String FIRST_COPY = "-1";
+
+    @Override
+    public Serializer<Object> serializer() {
+        Serializer<@Nullable Object[]> serializer = rows.serializer();
+        return new Serializer<>() {
+            @Override
+            public byte[] serialize(String topic, Object value) {
+                throw new AssertionError("The engine passes headers");
+            }
+
+            @Override
+            public byte @Nullable [] serialize(String topic, Headers headers, @Nullable Object value) {
+                headers.remove(Mirror.ROW).add(Mirror.ROW_ID, topic.getBytes(StandardCharsets.UTF_8));
+                if (!(value instanceof RelationStep.Removed removed)) {
+                    return serializer.serialize(topic, headers, (Object[]) value);
+                }
+                if (String.valueOf(removed.key()[0]).endsWith(FIRST_COPY)) {
+                    headers.add(Mirror.ROW, serializer.serialize(topic, headers, removed.row()));
+                }
+                return null;
+            }
+        };
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // It only returns values.
+    public Deserializer<Object> deserializer() {
+        return (Deserializer<Object>) (Deserializer<?>) rows.deserializer();
+    }
+}
