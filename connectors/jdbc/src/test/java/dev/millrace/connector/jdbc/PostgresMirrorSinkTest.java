@@ -35,4 +35,20 @@ class PostgresMirrorSinkTest extends MirrorSinkSuite {
         assertThat(rows("select v_old[1].p, v_old2[1].p, v[1].p, pg_typeof(v[1].p) from u"))
                 .containsExactly("(5,x) (5,x,) (5,) pair");
     }
+
+    @Test
+    void an_identity_column_beside_the_key_gets_its_new_number_and_keeps_its_rule() {
+        Copy.execute(
+                copy.from,
+                "create table t (id int primary key, n int generated always as identity);\ninsert into t values (1), (2)");
+        read("t");
+        write();
+        Copy.execute(copy.from, "update t set n = default where id = 2");
+        read("t");
+        write();
+
+        assertThat(rows("select * from t order by id")).containsExactly("1 1", "2 3");
+        assertThat(rows("select attidentity from pg_attribute where attrelid = 't'::regclass and attname = 'n'"))
+                .containsExactly("a");
+    }
 }

@@ -4,10 +4,12 @@ import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -35,7 +37,8 @@ final class KeySearch {
     KeySearch(Dialect dialect, SinkRow first) {
         this.dialect = dialect;
         this.target = first.target();
-        for (int i = 0; i < target.keys(); i++) {
+        for (String column : target.identity()) {
+            int i = target.indexOf(column);
             boolean isNull = first.values()[i] == null;
             List<String> conditions = dialect.isKey(target.columns().get(i), isNull);
             conditions.forEach(where::add);
@@ -68,9 +71,7 @@ final class KeySearch {
     List<SinkRow> update(Connection connection, List<SinkRow> rows) throws SQLException {
         List<SinkRow> found = new ArrayList<>();
         List<SinkRow> missing = new ArrayList<>();
-        for (int start = 0; start < rows.size(); start += KEYS_PER_QUERY) {
-            find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found, missing);
-        }
+        findAll(connection, rows, found, missing);
         List<String> others = Dialect.names(target.otherColumns().stream()
                 .filter(column -> !column.identity())
                 .toList());
@@ -84,6 +85,41 @@ final class KeySearch {
                     found);
         }
         return missing;
+    }
+
+    /** Updates a column that is GENERATED ALWAYS AS IDENTITY where it differs. This search serves nothing else afterwards. */
+    void renumber(Connection connection, TableColumn column, List<SinkRow> rows) throws SQLException {
+        String table = dialect.quote(target.table());
+        String name = dialect.quote(column.name());
+        int index = target.indexOf(column.name());
+        where.add(name + " <> ?");
+        parameters.add(index);
+        List<SinkRow> differing = new ArrayList<>();
+        findAll(connection, rows, differing, new ArrayList<>());
+        if (differing.isEmpty()) {
+            return;
+        }
+        String alter = "ALTER TABLE " + table + " ALTER COLUMN " + name + " SET GENERATED ";
+        String refusal = "column '" + column.name() + "' of table " + target.table()
+                + " has another number, and takes no update; as the table's owner, run: " + alter + "BY DEFAULT";
+        if (!dialect.altersInTransactions()) {
+            throw new RowStatements.RefusedRowException(refusal);
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(alter + "BY DEFAULT");
+            send(connection, "UPDATE " + table + " SET " + name + " = ?", IntStream.of(index), differing);
+            statement.execute(alter + "ALWAYS");
+        } catch (SQLException e) {
+            boolean isHandled = dialect.isConflict(e) || dialect.isTransient(e) || dialect.isOfRecord(e);
+            throw isHandled ? e : new RowStatements.RefusedRowException(refusal + " (" + e.getMessage() + ")");
+        }
+    }
+
+    private void findAll(Connection connection, List<SinkRow> rows, List<SinkRow> found, List<SinkRow> missing)
+            throws SQLException {
+        for (int start = 0; start < rows.size(); start += KEYS_PER_QUERY) {
+            find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found, missing);
+        }
     }
 
     private void find(Connection connection, List<SinkRow> rows, List<SinkRow> found, List<SinkRow> missing)

@@ -27,11 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowStatements {
 
-    /** A row that lacks a value would have to be inserted. */
-    static final class MissingRowException extends SQLException {
-        private MissingRowException(SinkRow row) {
-            super("column '" + row.unavailable() + "' of table " + row.target().table()
-                    + ", which has no such row yet, " + UnavailableValue.REASON);
+    /** The sink itself refuses a row, for what its table has. */
+    static final class RefusedRowException extends SQLException {
+
+        RefusedRowException(String reason) {
+            super(reason);
+        }
+
+        /** A row that lacks a value would have to be inserted. */
+        private static RefusedRowException missing(SinkRow row) {
+            return new RefusedRowException("column '" + row.unavailable() + "' of table "
+                    + row.target().table() + ", which has no such row yet, " + UnavailableValue.REASON);
         }
     }
 
@@ -66,6 +72,7 @@ final class RowStatements {
             if (end == rows.size() || end - start == batchSize || !isSameStatement(rows.get(start), rows.get(end))) {
                 List<SinkRow> alike = rows.subList(start, end);
                 send(connection, plain.contains(alike.get(0).target().table()) ? null : bulk, alike);
+                renumber(connection, alike);
                 current = null;
                 onAnswer.run();
                 start = end;
@@ -106,6 +113,21 @@ final class RowStatements {
         }
     }
 
+    /** Updates the identity columns beside the key, which the statements of upserts and updates must leave out. */
+    private void renumber(Connection connection, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        if (first.action() == SinkRow.Action.INSERT || first.action() == SinkRow.Action.DELETE) {
+            return;
+        }
+        for (TableColumn column : first.target().otherColumns()) {
+            if (column.identity() && !first.target().identity().contains(column.name())) {
+                for (List<SinkRow> group : KeySearch.groups(rows)) {
+                    new KeySearch(dialect, group.get(0)).renumber(connection, column, group);
+                }
+            }
+        }
+    }
+
     /** Changes the rows that exist, and returns the inserts that are left. */
     private List<SinkRow> search(Connection connection, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
@@ -116,7 +138,7 @@ final class RowStatements {
         }
         List<SinkRow> missing = search.update(connection, rows);
         if (first.unavailable() != null && !missing.isEmpty()) {
-            throw new MissingRowException(first);
+            throw RefusedRowException.missing(first);
         }
         return first.action() == SinkRow.Action.UPSERT
                 ? missing.stream().map(row -> row.as(SinkRow.Action.INSERT)).toList()
@@ -166,7 +188,7 @@ final class RowStatements {
         // Drivers differ in what they count as an updated row.
         if (first.unavailable() != null
                 && !exists(connection, dialect, target.table(), keys, Objects.requireNonNull(first.key()))) {
-            throw new MissingRowException(first);
+            throw RefusedRowException.missing(first);
         }
         if (!others.isEmpty()) {
             int[] order = Stream.concat(others.stream(), keys.stream())

@@ -148,7 +148,7 @@ final class Transactions {
     }
 
     private boolean isOfRecord(SQLException failure) {
-        return failure instanceof RowStatements.MissingRowException || dialect.isOfRecord(failure);
+        return failure instanceof RowStatements.RefusedRowException || dialect.isOfRecord(failure);
     }
 
     /** Returns "table NAME: " if the last transaction has failed in a table that the failure does not name; else "". */
@@ -162,8 +162,8 @@ final class Transactions {
 
     /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
     String explain(SinkRow row, Refusal refusal) {
-        if (refusal.failure() instanceof RowStatements.MissingRowException missing) {
-            return Printable.line(String.valueOf(missing.getMessage()));
+        if (refusal.failure() instanceof RowStatements.RefusedRowException own) {
+            return Printable.line(String.valueOf(own.getMessage()));
         }
         String place = "table " + row.target().table() + ": ";
         for (int i = 0; i < row.values().length && !refusal.byForeignKey(); i++) {

@@ -171,6 +171,11 @@ public interface Dialect {
         return false;
     }
 
+    /** Returns whether ALTER TABLE is known to leave a transaction open. */
+    default boolean altersInTransactions() {
+        return false;
+    }
+
     /** Returns whether the database loses rows that others commit while it alters their table. */
     default boolean losesRowsOfAlteredTables() {
         return false;

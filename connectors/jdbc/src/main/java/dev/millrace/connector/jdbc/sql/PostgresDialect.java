@@ -266,6 +266,11 @@ public final class PostgresDialect implements Dialect {
         return "SELECT format('%s', CAST(? AS " + type.name() + "))";
     }
 
+    @Override
+    public boolean altersInTransactions() {
+        return true;
+    }
+
     /** Another row may take the place of a deleted one. */
     @Override
     public List<String> rowLocator() {
