@@ -82,6 +82,16 @@ abstract class DescribedCopySuite {
         return texts(copy.to, query);
     }
 
+    @Test
+    void a_task_that_stops_before_the_end_of_its_input_moves_the_sequences() {
+        source("create table t (id SERIAL, n int);\ninsert into t (n) values (1), (2)");
+        copy.read().write(Sink.Host.JVM, task -> task.put(List.of()));
+
+        target("insert into t (n) values (3)");
+
+        assertThat(rows("select id from t where n = 3")).containsExactly("3");
+    }
+
     private void assertShopWorks() {
         if (kind == TestDatabase.SQLITE) {
             target("pragma foreign_keys = on");

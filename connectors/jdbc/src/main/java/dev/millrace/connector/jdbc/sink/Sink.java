@@ -246,7 +246,15 @@ public final class Sink implements AutoCloseable {
     public void close() {
         behind.close();
         waiting.close();
-        database.close();
+        try (database) {
+            if (described != null && failures == 0) {
+                described.completion().onStop();
+            }
+        } catch (JdbiException e) {
+            LOG.warn(
+                    "The target's sequences may be behind its rows; run again before you insert there: {}",
+                    database.explain(e));
+        }
     }
 
     private void write(Collection<SinkRecord> records) {

@@ -99,6 +99,12 @@ public final class Completion {
         complete(topics, true);
     }
 
+    /** Moves the sequences, since the application may use the tables next. */
+    public void onStop() {
+        notes.own().forEach(note -> sequences.catchUp(note, !isComplete));
+        reportOmissions();
+    }
+
     private void complete(Set<String> topics, boolean isLoaded) {
         if (isComplete) {
             return;
@@ -132,7 +138,12 @@ public final class Completion {
             }
             store(work);
         }
+        notes.own().forEach(note -> sequences.catchUp(note, false));
         isComplete = isLoaded;
+        reportOmissions();
+    }
+
+    private void reportOmissions() {
         String list = omissions.take();
         if (list != null && warnings.add(list)) {
             LOG.warn("Left out in the target: {}.", list);

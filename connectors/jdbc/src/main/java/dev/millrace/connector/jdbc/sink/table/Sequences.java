@@ -28,6 +28,7 @@ final class Sequences {
     private final Map<String, List<TableNote.Last>> written = new HashMap<>();
 
     private final Set<TableName> withoutSequences = new HashSet<>();
+    private final Set<TableName> moved = new HashSet<>();
 
     Sequences(Statements statements, Omissions omissions) {
         this.statements = statements;
@@ -46,7 +47,17 @@ final class Sequences {
         return !withoutSequences.contains(table);
     }
 
+    /** Moves the sequences of a table if they may be behind. An earlier task may have died before it moved them. */
+    void catchUp(TableNote note, boolean hasNewRecords) {
+        boolean mayBeBehind = moved.add(note.name()) || (hasNewRecords && isWritten(note));
+        Catalog.Table table = mayBeBehind && mayBeIn(note.name()) ? statements.find(note.name()) : null;
+        if (table != null) {
+            move(note, table);
+        }
+    }
+
     void move(TableNote note, Catalog.Table table) {
+        moved.add(note.name());
         if (!mayBeIn(table.name())) {
             return;
         }
