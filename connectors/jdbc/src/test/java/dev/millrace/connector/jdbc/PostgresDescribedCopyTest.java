@@ -152,6 +152,27 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
+    void enums_and_columns_grow_after_the_target_was_restored() {
+        source(
+                "create type stage as enum ('new');\ncreate table t (id int primary key, v stage, n int);\ninsert into t values (1, 'new', 1)");
+        copy.source.set("poll.interval.ms=10");
+        copy.run();
+        // As in a restore, each table and type gets another OID.
+        target("alter schema public rename to dump;\ncreate schema public;\ncreate type stage as enum ('new')");
+        for (String table : rows("select quote_ident(tablename) from pg_tables where schemaname = 'dump'")) {
+            target("create table %1$s (like dump.%1$s including all);\ninsert into %1$s table dump.%1$s"
+                    .formatted(table));
+        }
+        target("alter table t alter v type stage using v::text::stage;\ndrop schema dump cascade");
+        source(
+                "alter type stage add value 'won';\nalter table t alter n type bigint;\ninsert into t values (2, 'won', 5000000000)");
+
+        copy.run();
+
+        assertThat(rows("select * from t order by id")).containsExactly("1 new 1", "2 won 5000000000");
+    }
+
+    @Test
     void a_table_that_the_user_has_made_again_is_not_altered() {
         copy.add("t", 1, Schema.INT32_SCHEMA, 7).write();
         target(

@@ -189,13 +189,18 @@ public abstract class Engine {
     /**
      * Renames the composite types whose source has other attributes, and the types that contain them, so that they can be created again.
      *
-     * @param ownTypes the identifiers of the types that may be renamed
+     * @param ownTypes the types that may be renamed, by {@link #typeName}
      */
     public void setTypesAside(Handle handle, ColumnDefinition column, Set<String> ownTypes) {}
 
     /** Returns whether a column still has the type that it was made with, which {@link #setTypesAside} may have renamed. */
     public boolean isSameType(String made, String present) {
         return made.equals(present);
+    }
+
+    /** Returns the name of a user type with its schema. Takes its identifier, or that name. */
+    public String typeName(Handle handle, String type) {
+        return type;
     }
 
     /** Creates the types that a column needs, unless they exist. Returns the names of the new ones. */

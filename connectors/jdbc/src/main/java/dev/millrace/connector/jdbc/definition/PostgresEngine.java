@@ -341,7 +341,7 @@ final class PostgresEngine extends Engine {
                     execute(handle, "CREATE SCHEMA " + dialect.quote(type.schema()));
                 }
                 execute(handle, "CREATE " + (type.isDomain() ? "DOMAIN " : "TYPE ") + name + " " + type.sql());
-                created.add(typeId(handle, name));
+                created.add(typeName(handle, typeId(handle, name)));
             }
         }
         return created;
@@ -358,7 +358,7 @@ final class PostgresEngine extends Engine {
         for (UserType type : column.userTypes()) {
             String name = qualified(type.schema(), type.name());
             String id = typeId(handle, name);
-            if (ownTypes.contains(id)
+            if (isAmong(handle, id, ownTypes)
                     && userTypes(handle, Long.parseLong(id)).stream().anyMatch(UserType::isComposite)
                     && differs(handle, id, type)) {
                 execute(handle, "ALTER TYPE " + name + " RENAME TO " + dialect.quote(type.name() + "_old" + id));
@@ -369,6 +369,20 @@ final class PostgresEngine extends Engine {
     @Override
     public boolean isSameType(String made, String present) {
         return made.equals(present) || made.replace("\"", "").equals(present.replaceAll("\"|_old\\d{5,}", ""));
+    }
+
+    private boolean isAmong(Handle handle, String id, Set<String> types) {
+        return types.contains(id) || types.contains(typeName(handle, id));
+    }
+
+    @Override
+    public String typeName(Handle handle, String type) {
+        return handle.select(
+                        "SELECT format('%s.%I', typnamespace::regnamespace, typname) FROM pg_type WHERE oid::text = ?",
+                        type)
+                .mapTo(String.class)
+                .findFirst()
+                .orElse(type);
     }
 
     private static String typeId(Handle handle, String name) {
@@ -395,7 +409,7 @@ final class PostgresEngine extends Engine {
 
     @Override
     public boolean addLabel(Handle handle, String type, String label, Set<String> ownTypes, List<UserType> ofSource) {
-        boolean lacksIt = ownTypes.contains(typeId(handle, type)) && lacksLabel(handle, type, label);
+        boolean lacksIt = isAmong(handle, typeId(handle, type), ownTypes) && lacksLabel(handle, type, label);
         if (lacksIt) {
             execute(
                     handle,

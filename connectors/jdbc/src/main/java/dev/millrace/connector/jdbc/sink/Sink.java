@@ -161,6 +161,7 @@ public final class Sink implements AutoCloseable {
         ownTopics.addAll(topicsOfFirst(assigned));
         database.attempt(FAILED, () -> {
             if (described != null && offsets != null) {
+                described.renewIds();
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
             partitions

@@ -85,15 +85,9 @@ public final class ColumnGrowth {
     }
 
     private List<TableNote> makers(TableName table) {
-        return makers.computeIfAbsent(table, absent -> {
-            List<TableNote> named = notes.all()
-                    .filter(note -> note.made() != null && note.name().equals(table))
-                    .toList();
-            String id = named.isEmpty() ? "" : statements.database().call(handle -> engine.tableId(handle, table));
-            return named.stream()
-                    .filter(note -> Objects.requireNonNull(note.made()).id().equals(id))
-                    .toList();
-        });
+        return makers.computeIfAbsent(table, absent -> notes.all()
+                .filter(note -> note.name().equals(table) && notes.isStillMade(note))
+                .toList());
     }
 
     @Nullable
@@ -158,12 +152,13 @@ public final class ColumnGrowth {
     void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
         String id = statements.database().call(handle -> engine.tableId(handle, note.name()));
         Made before =
-                note.made() == null || !note.made().id().equals(id) ? new Made(id, List.of(), List.of()) : note.made();
+                note.made() == null || !notes.isStillMade(note) ? new Made(id, List.of(), List.of(), "") : note.made();
         Made made = before.with(column);
         notes.put(note.with(new Made(
                 id,
                 made.columns(),
-                Stream.concat(made.types().stream(), userTypes.stream()).toList())));
+                Stream.concat(made.types().stream(), userTypes.stream()).toList(),
+                notes.storeId())));
         forget();
     }
 
@@ -198,7 +193,7 @@ public final class ColumnGrowth {
                     table.name().parts(),
                     note.prepared(),
                     note.filled(),
-                    new Made(id, columns, made.types()),
+                    new Made(id, columns, made.types(), made.storeId()),
                     note.pending(),
                     note.added()));
             forget();
@@ -256,7 +251,7 @@ public final class ColumnGrowth {
                 && added.get();
     }
 
-    /** Returns the identifiers of the user types that were made with these tables. */
+    /** Returns the names of the user types that were made with these tables. */
     static Set<String> typesOf(Stream<TableNote> tables) {
         return tables.flatMap(note -> Stream.ofNullable(note.made()))
                 .flatMap(made -> made.types().stream())

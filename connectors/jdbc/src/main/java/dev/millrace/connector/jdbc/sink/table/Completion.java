@@ -160,10 +160,7 @@ public final class Completion {
     private List<Constraint> constraints(TableNote note) {
         TableNote.Made made = note.made();
         TableNote.Pending pending = note.pending();
-        return pending == null
-                        || pending.constraints().isEmpty()
-                        || (made != null
-                                && !made.id().equals(database.call(handle -> engine.tableId(handle, note.name()))))
+        return pending == null || pending.constraints().isEmpty() || (made != null && !notes.isStillMade(note))
                 ? List.of()
                 : pending.constraints();
     }

@@ -76,6 +76,11 @@ public final class DescribedTables {
         this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
+    /** See {@link TableNotes#renewIds}. */
+    public void renewIds() {
+        notes.renewIds();
+    }
+
     public Completion completion() {
         return completion;
     }
@@ -358,7 +363,8 @@ public final class DescribedTables {
                         table.columns().stream()
                                 .map(column -> announced(column.name(), defined))
                                 .toList(),
-                        creation == null ? List.of() : creation.createdTypes()),
+                        creation == null ? List.of() : creation.createdTypes(),
+                        notes.storeId()),
                 pending.get(),
                 null));
         if (creation == null || !creation.create(announce)) {
@@ -375,7 +381,8 @@ public final class DescribedTables {
                             .map(column -> announced(column.name(), defined)
                                     .with(column.type().name()))
                             .toList(),
-                    creation == null ? List.of() : creation.createdTypes());
+                    creation == null ? List.of() : creation.createdTypes(),
+                    notes.storeId());
             notes.put(new TableNote(origin, created.name().parts(), false, false, made, pending.get(), null));
             growth.forget();
         }

@@ -81,7 +81,7 @@ record Statements(Database database, Engine engine) {
         return forms.get(forms.size() - 1);
     }
 
-    /** Creates the user types of a column where it can, and returns the identifiers of the new ones. */
+    /** Creates the user types of a column where it can, and returns the names of the new ones. */
     List<String> createTypes(ColumnDefinition column) {
         List<String> created = new ArrayList<>();
         boolean done = column.userTypes().isEmpty()

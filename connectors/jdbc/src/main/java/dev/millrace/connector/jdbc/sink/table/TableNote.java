@@ -36,9 +36,10 @@ public record TableNote(
      * The parts that the sink has made.
      *
      * @param id see {@link Engine#tableId}
-     * @param types the identifiers of user types
+     * @param types user types, each by its {@link Engine#typeName} or its identifier
+     * @param storeId the id that the table of offsets had at that time; empty if it is not known
      */
-    public record Made(String id, List<MadeColumn> columns, List<String> types) {
+    public record Made(String id, List<MadeColumn> columns, List<String> types, String storeId) {
 
         Made with(MadeColumn column) {
             return new Made(
@@ -48,7 +49,8 @@ public record TableNote(
                                             .filter(other -> !other.name().equals(column.name())),
                                     Stream.of(column))
                             .toList(),
-                    types);
+                    types,
+                    storeId);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
@@ -109,6 +110,42 @@ public final class TableNotes {
                 .flatMap(TableNotes::parse);
     }
 
+    private String idOf(TableName table) {
+        return database.call(handle -> Engine.of(dialect).tableId(handle, table));
+    }
+
+    String storeId() {
+        return store == null ? "" : idOf(store.table());
+    }
+
+    /**
+     * Returns whether a table is still the one that a sink has made. If the table of offsets has another id too, both were restored from a
+     * dump.
+     */
+    boolean isStillMade(TableNote note) {
+        TableNote.Made made = note.made();
+        return made != null
+                && (made.id().equals(idOf(note.name()))
+                        || !(made.storeId().isEmpty() || made.storeId().equals(storeId())));
+    }
+
+    /** Stores the present ids in the notes that were restored, or that would not outlast a restore. */
+    void renewIds() {
+        String storeId = storeId();
+        for (TableNote note : own()) {
+            TableNote.Made made = note.made();
+            if (made != null && !made.storeId().equals(storeId) && isStillMade(note)) {
+                List<String> types = database.call(handle -> made.types().stream()
+                        .map(type -> Engine.of(dialect).typeName(handle, type))
+                        .toList());
+                replace(
+                        note,
+                        note.with(new TableNote.Made(idOf(note.name()), made.columns(), types, storeId)),
+                        handle -> {});
+            }
+        }
+    }
+
     List<TableNote> own() {
         return List.copyOf(own.values());
     }
@@ -163,7 +200,11 @@ public final class TableNotes {
                 work.accept(handle);
             }
         });
-        reload();
+        if (isReplaced.get()) {
+            own.put(name, note);
+        } else {
+            reload();
+        }
         return isReplaced.get();
     }
 
