@@ -54,6 +54,9 @@ public enum LogicalType {
 
     public static final String DIGITS = "value";
 
+    /** The parameter of a schema whose column gets the database's nearest type. */
+    public static final String NEAREST_TYPE = "millrace.nearest.type";
+
     private static final Map<String, LogicalType> WITHOUT_VERSION = byName(false);
     private static final Map<String, LogicalType> WITH_VERSION = byName(true);
 

@@ -92,6 +92,20 @@ abstract class DescribedCopySuite {
         assertThat(rows("select id from t where n = 3")).containsExactly("3");
     }
 
+    @Test
+    void json_that_its_source_stores_as_text_keeps_that_text() {
+        copy.close();
+        copy = new Copy(TestDatabase.SQLITE.newDatabase(), newDatabase());
+        String document = "{\"zz\":1e2,  \"a\":1, \"a\":2}";
+        execute(
+                copy.from,
+                "create table t (id int primary key, v json);\ninsert into t values (1, '" + document + "')");
+
+        copy.run();
+
+        assertThat(rows("select v from t")).containsExactly(document);
+    }
+
     private void assertShopWorks() {
         if (kind == TestDatabase.SQLITE) {
             target("pragma foreign_keys = on");

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
@@ -137,6 +138,9 @@ abstract class QueryResultsSuite {
         samples.put(ConnectTypes.builder(LogicalType.MICRO_TIME), List.of("10:00:00.000001", "10:00:00"));
         samples.put(ConnectTypes.builder(LogicalType.ZONED_TIME), List.of("10:00:00+01:00", "10:00:00Z"));
         samples.put(ConnectTypes.builder(LogicalType.MICRO_DURATION), List.of("PT1H", "PT0.000001S"));
+        samples.put(ConnectTypes.builder(LogicalType.NANO_DURATION), List.of("PT2500H", "PT-25H-0.5S"));
+        samples.put(
+                ConnectTypes.builder(LogicalType.UUID), List.of(new UUID(1, 2).toString(), new UUID(1, 3).toString()));
         for (LogicalType type : List.of(LogicalType.ZONED_TIMESTAMP, LogicalType.LOCAL_MICRO_TIMESTAMP)) {
             samples.put(ConnectTypes.builder(type), List.of("2024-03-01T10:00:00.000001Z", "2024-03-01T10:00:00Z"));
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
@@ -62,6 +64,24 @@ class QueryResultsTest {
                     .asString()
                     .contains("can't be widened", "view mine reads it: drop that");
             assertThat(sink.texts("SELECT * FROM mine")).containsExactly("7");
+        }
+
+        @Test
+        void a_duration_is_an_interval_and_stays_a_count_in_a_column_of_numbers() throws Exception {
+            sink.database.execute("CREATE TABLE counts (k0 BIGINT, n INT)");
+            for (String topic : List.of("sums", "counts")) {
+                send(
+                        topic,
+                        List.of(ConnectTypes.builder(LogicalType.NANO_DURATION)
+                                .optional()
+                                .build()),
+                        1,
+                        "PT26H");
+            }
+            run();
+
+            assertThat(sink.texts("SELECT sums.k0, counts.k0 FROM sums, counts"))
+                    .containsExactly("1 day 02:00:00 93600000000000");
         }
 
         @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.Schema;
@@ -76,6 +77,9 @@ final class AvroSchemas {
         Schema schema = AvroTypes.create(scalar.carrier());
         if (scalar.carrier() == ValueType.INT8 || scalar.carrier() == ValueType.INT16) {
             schema.addProp(Props.TYPE, scalar.carrier().name().toLowerCase(Locale.ROOT));
+        }
+        if (scalar.wantsNearestType()) {
+            schema.addProp(Props.PARAMETERS, Map.of(LogicalType.NEAREST_TYPE, "true"));
         }
         LogicalType logical = scalar.logical();
         if (logical != null) {

@@ -77,11 +77,17 @@ record ConnectSchema(Map<?, ?> json) {
             if (logical != null && logical.hasVersion()) {
                 schema.put("version", 1);
             }
+            var parameters = new TreeMap<String, String>();
+            if (scalar.wantsNearestType()) {
+                parameters.put(LogicalType.NEAREST_TYPE, "true");
+            }
             if (logical == LogicalType.CONNECT_DECIMAL) {
-                var parameters = new TreeMap<>(Map.of(LogicalType.SCALE, String.valueOf(scalar.scale())));
+                parameters.put(LogicalType.SCALE, String.valueOf(scalar.scale()));
                 if (scalar.precision() > 0) {
                     parameters.put(Props.DECLARED_PRECISION, String.valueOf(scalar.precision()));
                 }
+            }
+            if (!parameters.isEmpty()) {
                 schema.put("parameters", parameters);
             }
         } else if (shape instanceof Shape.Struct struct) {

@@ -19,12 +19,23 @@ public sealed interface Shape {
      *
      * @param encoder returns the carrier's value
      * @param precision of Connect's decimal, as is the scale; 0 for any number of digits
+     * @param wantsNearestType whether the schema has {@link LogicalType#NEAREST_TYPE}
      */
-    record Scalar(ValueType carrier, @Nullable LogicalType logical, Conversion encoder, int precision, int scale)
+    record Scalar(
+            ValueType carrier,
+            @Nullable LogicalType logical,
+            Conversion encoder,
+            int precision,
+            int scale,
+            boolean wantsNearestType)
             implements Shape {
 
         public Scalar(ValueType carrier, @Nullable LogicalType logical, Conversion encoder) {
-            this(carrier, logical, encoder, 0, 0);
+            this(carrier, logical, encoder, 0, 0, false);
+        }
+
+        public Scalar withNearestType() {
+            return new Scalar(carrier, logical, encoder, precision, scale, true);
         }
     }
 

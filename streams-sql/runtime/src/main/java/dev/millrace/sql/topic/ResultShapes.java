@@ -17,6 +17,7 @@ import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -29,14 +30,14 @@ public record ResultShapes(boolean readable) {
     private static final int MICROSECONDS = 6;
 
     public Shape rows(Table result) {
-        return row("Row", result.columns());
+        return row("Row", result.columns(), this::ofValue);
     }
 
     /** Returns the shape of the key's columns, or of the text that stands for them. */
     public Shape keys(Table result) {
         return result.key().isEmpty()
                 ? new Shape.Scalar(ValueType.STRING, null, id -> ((Object[]) id)[0])
-                : row(ResultKey.NAME, keyColumns(result));
+                : row(ResultKey.NAME, keyColumns(result), this::of);
     }
 
     static List<Column> keyColumns(Table result) {
@@ -46,16 +47,29 @@ public record ResultShapes(boolean readable) {
                 .toList();
     }
 
-    private Shape row(String name, List<Column> columns) {
+    private static Shape row(String name, List<Column> columns, Function<SqlType, Shape> shapes) {
         return new Shape.Struct(
                 name,
                 IntStream.range(0, columns.size())
-                        .mapToObj(index -> field(columns.get(index), row -> ((Object[]) row)[index]))
+                        .mapToObj(index -> field(columns.get(index), shapes, row -> ((Object[]) row)[index]))
                         .toList());
     }
 
-    private Shape.Field field(Column column, RowField.Getter getter) {
-        return new Shape.Field(column.name(), "column " + column.name(), of(column.type()), getter);
+    private static Shape.Field field(Column column, Function<SqlType, Shape> shapes, RowField.Getter getter) {
+        return new Shape.Field(column.name(), "column " + column.name(), shapes.apply(column.type()), getter);
+    }
+
+    /** Marks the types whose usual column in a database is not the nearest one. An array has the mark on its elements. */
+    private Shape ofValue(SqlType type) {
+        Shape shape = of(type);
+        if (shape instanceof Shape.ListOf list && list.items() instanceof Shape.Scalar element) {
+            return new Shape.ListOf(element.withNearestType());
+        }
+        return switch (type.kind()) {
+            case DURATION, INTERVAL, UUID, JSON ->
+                type.equals(SqlType.JSONB) ? shape : ((Shape.Scalar) shape).withNearestType();
+            default -> shape;
+        };
     }
 
     private Shape of(SqlType type) {
@@ -93,7 +107,8 @@ public record ResultShapes(boolean readable) {
                 new Shape.Struct(
                         "Struct",
                         type.members().stream()
-                                .map(member -> field(member, struct -> ((Map<?, ?>) struct).get(member.name())))
+                                .map(member ->
+                                        field(member, this::of, struct -> ((Map<?, ?>) struct).get(member.name())))
                                 .toList());
         };
     }
@@ -108,7 +123,8 @@ public record ResultShapes(boolean readable) {
                 LogicalType.CONNECT_DECIMAL,
                 value -> InputTypes.fitted(value, type).unscaledValue().toByteArray(),
                 type.precision() == 0 ? 0 : Math.max(type.precision(), type.scale()),
-                type.scale());
+                type.scale(),
+                false);
     }
 
     private static Shape logical(LogicalType type) {

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sql.PostgresDialect;
 import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
@@ -99,6 +100,18 @@ public abstract class Engine {
 
     String unlessUsual(String schema) {
         return usualSchema() == null || schema.equals(usualSchema()) ? "" : schema;
+    }
+
+    /** Returns whether a source's column of JSON is known to keep the order of keys. MariaDB's is a longtext. */
+    public static boolean keepsJsonText(@Nullable DefinedTable source, String column) {
+        ColumnDefinition definition = source == null ? null : source.columns().get(column);
+        return source != null
+                && definition != null
+                && switch (source.table().engine()) {
+                    case "postgresql" -> definition.type().equals("json");
+                    case "mysql" -> !definition.type().equals("json");
+                    default -> true;
+                };
     }
 
     /** Returns text that no other database has; empty in an engine without schemas. */

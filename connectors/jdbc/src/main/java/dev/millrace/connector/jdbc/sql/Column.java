@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import java.util.Map;
@@ -30,6 +31,15 @@ public record Column(String name, Schema type, boolean key) {
 
     ValueType valueType() {
         return ConnectTypes.valueType(type);
+    }
+
+    boolean wantsNearestType() {
+        return NearestType.isWanted(type);
+    }
+
+    /** Returns the same column for text. */
+    Column asText() {
+        return new Column(name, Schema.STRING_SCHEMA, key);
     }
 
     /** Returns whether a timestamp comes as text with its zone. */

@@ -47,12 +47,14 @@ final class H2Types implements SqlTypes {
             case INT8 -> "TINYINT";
             case INT16 -> "SMALLINT";
             case INT32 -> "INTEGER";
-            case INT64, DURATION -> "BIGINT";
+            case INT64 -> "BIGINT";
+            case DURATION -> column.wantsNearestType() ? "INTERVAL DAY(18) TO SECOND(9)" : "BIGINT";
+            case UUID -> column.wantsNearestType() ? "UUID" : "CHARACTER VARYING";
             case FLOAT32 -> "REAL";
             case FLOAT64 -> "DOUBLE PRECISION";
             case BOOLEAN -> "BOOLEAN";
             // The large object types can't be compared.
-            case STRING, UUID, INTERVAL -> "CHARACTER VARYING";
+            case STRING, INTERVAL -> "CHARACTER VARYING";
             case BYTES -> "BINARY VARYING";
             case DECIMAL ->
                 column.hasAnyScale() ? "DECFLOAT" : "DECIMAL(" + column.precision() + ", " + column.scale() + ")";
@@ -60,7 +62,9 @@ final class H2Types implements SqlTypes {
             case TIME -> "TIME(9)";
             case TIME_WITH_ZONE -> "TIME(9) WITH TIME ZONE";
             case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP(9) WITH TIME ZONE" : "TIMESTAMP(9)";
-            case JSON, ARRAY, MAP, STRUCT -> "JSON";
+            // The type JSON does not keep the text of a document.
+            case JSON -> column.wantsNearestType() ? declaration(column.asText(), keys) : "JSON";
+            case ARRAY, MAP, STRUCT -> "JSON";
         };
     }
 

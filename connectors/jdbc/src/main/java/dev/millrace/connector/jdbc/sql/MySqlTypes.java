@@ -73,7 +73,9 @@ final class MySqlTypes implements SqlTypes {
             case INT8 -> "TINYINT";
             case INT16 -> "SMALLINT";
             case INT32 -> "INT";
-            case INT64, DURATION -> "BIGINT";
+            case INT64 -> "BIGINT";
+            // The type TIME ends at 35 days.
+            case DURATION -> column.wantsNearestType() ? "VARCHAR(48)" : "BIGINT";
             case FLOAT32 -> "FLOAT";
             case FLOAT64 -> "DOUBLE";
             case BOOLEAN -> "BOOLEAN";
@@ -90,7 +92,9 @@ final class MySqlTypes implements SqlTypes {
             case TIME -> "TIME(6)";
             // The type TIMESTAMP ends in 2038.
             case TIMESTAMP, LOCAL_TIMESTAMP -> "DATETIME(6)";
-            case JSON, ARRAY, MAP, STRUCT -> "JSON";
+            // The type JSON does not keep the text of a document.
+            case JSON -> column.wantsNearestType() ? declaration(column.asText(), keys) : "JSON";
+            case ARRAY, MAP, STRUCT -> "JSON";
         };
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
@@ -62,7 +63,9 @@ final class PostgresTypes implements SqlTypes {
             case FLOAT32 -> "REAL";
             case FLOAT64 -> "DOUBLE PRECISION";
             case BOOLEAN -> "BOOLEAN";
-            case STRING, UUID, INTERVAL -> "TEXT";
+            case STRING -> "TEXT";
+            case UUID -> column.wantsNearestType() ? "UUID" : "TEXT";
+            case INTERVAL -> column.wantsNearestType() ? "INTERVAL" : "TEXT";
             case BYTES -> "BYTEA";
             case DECIMAL ->
                 column.hasAnyScale() || column.precision() > PRECISION_MAX
@@ -73,9 +76,23 @@ final class PostgresTypes implements SqlTypes {
             case TIME_WITH_ZONE -> "TIME WITH TIME ZONE";
             case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
             case DURATION ->
-                ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : "BIGINT";
-            case JSON, ARRAY, MAP, STRUCT -> "JSONB";
+                column.wantsNearestType() || ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION
+                        ? "INTERVAL"
+                        : "BIGINT";
+            case JSON -> column.wantsNearestType() ? (column.key() ? "TEXT" : "JSON") : "JSONB";
+            case ARRAY ->
+                NearestType.isWanted(column.type().valueSchema())
+                        ? declaration(new Column(column.name(), column.type().valueSchema(), false), keys) + ARRAY
+                        : "JSONB";
+            case MAP, STRUCT -> "JSONB";
         };
+    }
+
+    /** The server keeps days apart from hours, and its own difference of two timestamps has days. */
+    @Override
+    public Object interval(Duration length) {
+        long days = length.dividedBy(Duration.ofDays(1));
+        return "P" + days + "D" + length.minusDays(days).toString().substring(1);
     }
 
     /** Decimals may be NaN or infinite, and the text of bits has several forms. */

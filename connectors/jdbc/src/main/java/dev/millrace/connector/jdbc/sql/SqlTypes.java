@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sql;
 
 import dev.millrace.rows.ValueException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,11 @@ public interface SqlTypes {
     /** Returns whether a column holds a value unchanged that the column's kind would convert or refuse. */
     default boolean takes(ColumnType column, Object value) {
         return false;
+    }
+
+    /** Returns a duration of SQL in the form for a column of intervals. */
+    default Object interval(Duration length) {
+        return length;
     }
 
     /** Returns whether a column holds structs, maps and lists as JSON documents. */

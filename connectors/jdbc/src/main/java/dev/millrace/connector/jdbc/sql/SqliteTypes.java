@@ -62,7 +62,8 @@ final class SqliteTypes implements SqlTypes {
     @Override
     public String declaration(Column column, List<Column> keys) {
         return switch (column.valueType()) {
-            case INT8, INT16, INT32, INT64, DURATION -> "INTEGER";
+            case INT8, INT16, INT32, INT64 -> "INTEGER";
+            case DURATION -> column.wantsNearestType() ? "TEXT" : "INTEGER";
             case FLOAT32, FLOAT64 -> "REAL";
             case BOOLEAN -> "BOOLEAN";
             case STRING, UUID, INTERVAL, TIME_WITH_ZONE -> "TEXT";

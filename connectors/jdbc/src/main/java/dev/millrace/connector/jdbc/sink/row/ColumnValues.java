@@ -9,6 +9,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Conversion;
@@ -19,6 +20,7 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.time.Duration;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,7 +124,8 @@ final class ColumnValues {
             return false;
         }
         return switch (logical) {
-            case MICRO_DURATION, NANO_DURATION -> column.kind() != Kind.INTERVAL;
+            case MICRO_DURATION, NANO_DURATION ->
+                column.kind() != Kind.INTERVAL && !(column.kind() == Kind.TEXT && NearestType.isWanted(schema));
             case BITS -> column.kind() != Kind.BITS;
             // Sinks that don't know Debezium's types create such columns for them.
             case DATE,
@@ -182,7 +185,12 @@ final class ColumnValues {
             case BYTES, PADDED_BYTES -> bytes(column, value);
             case BITS -> bits(column, value);
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
-            case INTERVAL -> Intervals.fit(column, value);
+            case INTERVAL ->
+                Intervals.fit(
+                        column,
+                        value instanceof Duration length && NearestType.isWanted(schema)
+                                ? types.interval(length)
+                                : value);
             case ENUM -> member(column, text(value));
             case JSON -> value instanceof String || value instanceof byte[] ? text(value) : JSON.text(null, value);
             case ARRAY ->

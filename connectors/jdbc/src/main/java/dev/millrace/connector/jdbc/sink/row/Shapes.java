@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.row.Shape.Source;
 import dev.millrace.connector.jdbc.sql.Column;
@@ -9,9 +10,12 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.NearestType;
+import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
@@ -243,15 +247,30 @@ final class Shapes {
         return Map.of(name, single(name, table, record.valueSchema(), value, SinkRecord::value));
     }
 
-    private Map<String, Input> fieldsOf(Schema schema, Function<SinkRecord, Object> part) {
+    private Map<String, Input> fieldsOf(Schema schema, Function<SinkRecord, Object> part) throws RowException {
         Map<String, Input> inputs = new LinkedHashMap<>();
         for (Field field : schema.fields()) {
             Source source = fields.defaults()
                     ? record -> withDefault((Struct) part.apply(record), field)
                     : record -> ((Struct) part.apply(record)).getWithoutDefault(field.name());
-            inputs.put(field.name(), typed(field.name(), field.schema(), source));
+            inputs.put(field.name(), typed(field.name(), typeOf(field, schema), source));
         }
         return inputs;
+    }
+
+    /** Marks the types that can't carry their mark: a key's bytes must not change, and a mirror compares those of its rows. */
+    private static Schema typeOf(Field field, Schema struct) throws RowException {
+        try {
+            boolean wantsNearest =
+                    switch (ConnectTypes.valueType(field.schema())) {
+                        case DURATION, INTERVAL, UUID -> ResultKey.NAME.equals(struct.name());
+                        case JSON -> Engine.keepsJsonText(DefinedTable.in(struct), field.name());
+                        default -> false;
+                    };
+            return wantsNearest ? NearestType.mark(field.schema()) : field.schema();
+        } catch (ValueException e) {
+            throw new RowException("the record " + e.reason());
+        }
     }
 
     private @Nullable Object withDefault(Struct struct, Field field) {
