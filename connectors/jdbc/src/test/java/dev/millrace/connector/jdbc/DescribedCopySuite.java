@@ -106,6 +106,14 @@ abstract class DescribedCopySuite {
         assertThat(rows("select v from t")).containsExactly(document);
     }
 
+    @Test
+    void a_mirror_that_follows_has_no_warning_of_what_it_leaves_out() {
+        source(SHOP);
+        copy.source.set("mirror.enable=true", "mirror.comparison=true", "mirror.log=false");
+
+        assertThat(copy.read().warnings.lines()).isEmpty();
+    }
+
     private void assertShopWorks() {
         if (kind == TestDatabase.SQLITE) {
             target("pragma foreign_keys = on");

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
@@ -113,7 +114,7 @@ final class TableDefinitions {
                 throw e;
             }
             // The rows can be copied without it, as from a server that only speaks the engine's protocol.
-            omissions.add("unreadable definition of", name(table.name()) + " (" + database.explain(e) + ")");
+            LOG.warn("Table {} is copied without its unreadable definition: {}", table.name(), database.explain(e));
             return UnaryOperator.identity();
         }
     }
@@ -209,10 +210,14 @@ final class TableDefinitions {
         return schema.isEmpty() ? table.table() : schema + "." + table.table();
     }
 
-    /** Warns of what was left out since the last call. */
+    /** Lists what was left out since the last call. A mirror that follows only logs it, since its warnings stay in its status. */
     void report() {
         String list = omissions.take();
-        if (list != null) {
+        if (list != null
+                && config.isMirror
+                && MirrorSchedule.of(config.originalsStrings()).follows()) {
+            LOG.info("Left out of the copy: {}.", list);
+        } else if (list != null) {
             LOG.warn(
                     "Left out of the copy: {}.{}",
                     list,
