@@ -58,8 +58,17 @@ public final class ConnectorLedger {
     }
 
     /** Returns how many of the counted records stand for an empty table. */
-    public int emptyTables() {
+    public int descriptions() {
         return emptyTables.size();
+    }
+
+    /** Returns how many of those tables have had no other record. The result of a query may be empty only at first. */
+    public int emptyTables() {
+        Map<String, Long> records = produced();
+        consumed().forEach((topic, totals) -> records.put(topic, totals.read()));
+        return (int) emptyTables.stream()
+                .filter(topic -> records.getOrDefault(topic, 0L) <= 1)
+                .count();
     }
 
     void onSourceSetAside() {

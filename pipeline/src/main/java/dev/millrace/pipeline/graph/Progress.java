@@ -135,12 +135,12 @@ public record Progress(Graph graph, WorkerProgress worker) {
         WorkerProgress.Counts counts = connector.counts();
         boolean source = connector.type() == ConnectorType.SOURCE;
         long letters = source ? letters(connector) : 0;
-        long emptyTables = Math.min(connector.emptyTables(), counts.written() - letters);
+        long descriptions = Math.min(connector.descriptions(), counts.written() - letters);
         return new Account(
                 graph.name(connector.name()),
                 source ? Account.Kind.SOURCE : Account.Kind.SINK,
-                counts.read() - emptyTables,
-                counts.written() - letters - emptyTables,
+                counts.read() - descriptions,
+                counts.written() - letters - descriptions,
                 counts.filtered(),
                 counts.setAside() + letters,
                 connector.warnings().stream()
@@ -148,7 +148,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
                         .toList(),
                 0,
                 0,
-                emptyTables);
+                Math.min(connector.emptyTables(), descriptions));
     }
 
     /** Returns the dead letters that a source has written by itself. */

@@ -28,6 +28,7 @@ class ProgressTest {
                 -1,
                 null,
                 2,
+                2,
                 true,
                 0);
         var progress = new Progress(

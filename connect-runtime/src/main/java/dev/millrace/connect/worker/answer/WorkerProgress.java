@@ -21,7 +21,8 @@ public record WorkerProgress(
      * @param declaredTopics the topics that a source's tasks have named in their metric {@code topics}
      * @param remaining the sum of their metrics {@code records-remaining}; -1 unless all have an estimate
      * @param trouble null while its records get through
-     * @param emptyTables the records in the counts that describe an empty table, and are no rows
+     * @param descriptions the records in the counts that describe an empty table, and are no rows
+     * @param emptyTables those of these tables that have had no other record
      * @param longWork whether a task has set its metric {@code long-work}
      * @param compared the rows that a mirror has read for its present comparison
      */
@@ -36,6 +37,7 @@ public record WorkerProgress(
             Set<String> declaredTopics,
             long remaining,
             @Nullable Trouble trouble,
+            int descriptions,
             int emptyTables,
             boolean longWork,
             long compared) {}

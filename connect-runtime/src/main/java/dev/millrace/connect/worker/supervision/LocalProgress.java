@@ -134,6 +134,7 @@ public record LocalProgress(
                         .reduce((one, other) -> one < 0 || other < 0 ? -1 : one + other)
                         .orElse(-1),
                 statuses.trouble(plan),
+                ledger.descriptions(),
                 ledger.emptyTables(),
                 tasks.stream().anyMatch(task -> task.vitals().doesLongWork()),
                 ledger.compared());

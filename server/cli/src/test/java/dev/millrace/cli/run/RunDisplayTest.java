@@ -34,6 +34,7 @@ class RunDisplayTest {
                 -1,
                 null,
                 0,
+                0,
                 false,
                 0);
         var progress = new Progress(
