@@ -3,6 +3,7 @@ package dev.millrace.pipeline.sql;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.code.Digests;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
@@ -53,9 +54,17 @@ public final class SqlJob implements Job {
     public static List<SourceRecord> describe(String plan) {
         return PlanJson.read(plan).views().stream()
                 .map(QueryPlan.View::result)
-                .map(result -> new SourceRecord(
-                        Map.of(), Map.of(), result.topic(), SqlTypes.keys(result), null, SqlTypes.rows(result), null))
+                .map(SqlJob::descriptionOf)
                 .toList();
+    }
+
+    private static SourceRecord descriptionOf(Table result) {
+        var record = new SourceRecord(
+                Map.of(), Map.of(), result.topic(), SqlTypes.keys(result), null, SqlTypes.rows(result), null);
+        if (result.changing() && result.key().isEmpty()) {
+            record.headers().addString(Mirror.ROW_ID, result.topic());
+        }
+        return record;
     }
 
     /** Words a failure for the author of a query, who sets the engine's handlers by a key of the pipeline. */

@@ -124,6 +124,10 @@ public final class Mirror {
         }
     }
 
+    public static boolean hasRowId(ConnectRecord<?> record) {
+        return record.headers().lastWithName(ROW_ID) != null;
+    }
+
     public static boolean isKeyless(ConnectRecord<?> record) {
         return record.headers().lastWithName(KEYLESS) != null;
     }

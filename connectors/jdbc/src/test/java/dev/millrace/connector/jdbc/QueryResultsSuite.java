@@ -266,6 +266,15 @@ abstract class QueryResultsSuite {
     }
 
     @Test
+    void the_id_of_a_row_leaves_a_field_with_its_name_alone() {
+        feed.append(
+                "sums", "id-1", Feed.struct("record_key", "a"), new ConnectHeaders().addString(Mirror.ROW_ID, "sums"));
+        run();
+
+        assertThat(sink.texts("SELECT record_record_key, record_key FROM sums")).containsExactly("id-1 a");
+    }
+
+    @Test
     void a_key_does_not_replace_another_value_of_its_declared_column() {
         feed.addWithKey("sums", "a", "mail", "a").addWithKey("sums", "7", "mail", "b");
         Map<String, String> settings = settings();

@@ -416,8 +416,7 @@ final class SinkWriter implements WaitingWriter {
 
     /** Such a delete follows a refused row if the table can't hold its values, and is then done. */
     private boolean isMirroredDelete(SinkRecord record) {
-        return (tables.isMirrored(record) || record.headers().lastWithName(Mirror.ROW_ID) != null)
-                && KeylessRows.isDelete(record);
+        return (tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
     }
 
     @Override

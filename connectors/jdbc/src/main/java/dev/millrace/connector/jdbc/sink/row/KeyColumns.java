@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.RepeatedKey;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,19 +49,19 @@ final class KeyColumns {
 
     /** Returns the name for a part's own column beside these others. */
     static String ownName(KeyPart part, Collection<String> taken) {
-        if (part.name().isEmpty()) {
-            return PREFIX + "key";
-        }
-        return Catalog.match(part.name(), taken) == null ? part.name() : PREFIX + part.name();
+        String name = part.name().isEmpty() ? PREFIX + "key" : part.name();
+        return Catalog.match(name, taken) == null ? name : PREFIX + name;
     }
 
     /** Chooses by the rows of the batch. */
     List<Choice> byRows(SinkRecord first, boolean isNewTable) {
         var repeated = new RepeatedKey(first, isNewTable && isRevocable(first));
         batch.stream().filter(record -> record.topic().equals(first.topic())).forEach(repeated::observe);
+        Collection<String> taken =
+                Mirror.hasRowId(first) && first.value() != null ? Fields.names(first.value()) : List.of();
         return repeated.matches().stream()
                 .map(match -> new Choice(
-                        match.part(), Objects.requireNonNullElse(match.field(), ownName(match.part(), List.of()))))
+                        match.part(), Objects.requireNonNullElse(match.field(), ownName(match.part(), taken))))
                 .toList();
     }
 

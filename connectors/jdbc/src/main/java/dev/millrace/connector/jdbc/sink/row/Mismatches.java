@@ -83,7 +83,8 @@ public final class Mismatches {
     public List<String> of(SinkRecord described) {
         found.clear();
         try {
-            Shape shape = shapes.of(withValues(described), !hasOpenKey(described));
+            SinkRecord row = new RowIds(rules, tables, shapes).replace(withValues(described));
+            Shape shape = shapes.of(row, !hasOpenKey(described));
             Catalog.Table table = tables.find(shape.table());
             if (table == null) {
                 found.addAll(tables.alterations().obstaclesToCreation(shape));

@@ -6,6 +6,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.Mirror;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -42,7 +43,7 @@ final class RowIds {
             return record;
         }
         var key = new Struct(keys.of(row));
-        if (record.originalKafkaPartition() > 0) {
+        if (Objects.requireNonNullElse(record.originalKafkaPartition(), 0) > 0) {
             throw new ConnectException("topic " + record.topic() + " has several partitions, so the changes of the key "
                     + Printable.line(Fields.names(key).toString())
                     + " have no order; GROUP BY that key, or give the job one partition");
@@ -75,9 +76,7 @@ final class RowIds {
     }
 
     private boolean hasId(SinkRecord record) {
-        return rules.primaryKey().usesRecordKey()
-                && record.key() instanceof String
-                && record.headers().lastWithName(Mirror.ROW_ID) != null;
+        return rules.primaryKey().usesRecordKey() && record.key() instanceof String && Mirror.hasRowId(record);
     }
 
     private List<String> keyOf(Catalog.@Nullable Table table) {
