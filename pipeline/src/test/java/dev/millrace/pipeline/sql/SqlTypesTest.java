@@ -3,6 +3,7 @@ package dev.millrace.pipeline.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.TableDefinition;
@@ -10,6 +11,7 @@ import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.expression.ExpressionText;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlType;
+import dev.millrace.sql.plan.Table;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -75,5 +77,15 @@ class SqlTypesTest {
                         .field("c", Schema.OPTIONAL_STRING_SCHEMA)
                         .build());
         return SqlTypes.columns(rows).get(0);
+    }
+
+    @Test
+    void a_result_asks_for_the_nearest_type_in_its_rows_and_leaves_its_key_as_it_is() {
+        var result = new Table(
+                "t", "t", List.of(new Column("d", SqlType.of(ValueType.DURATION))), List.of("d"), true, false);
+
+        assertThat(NearestType.isWanted(SqlTypes.rows(result).field("d").schema()))
+                .isTrue();
+        assertThat(SqlTypes.keys(result).field("d").schema().parameters()).isNull();
     }
 }
