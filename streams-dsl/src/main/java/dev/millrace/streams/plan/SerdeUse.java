@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SerdeUse(String operator, String part, String place, String option, Serde<?> serde) {
 
+    /** Marks a serde that the user has not chosen, so that messages leave its name out. */
+    public interface Internal {}
+
     /** The serdes of a topic or store. */
     public record Pair(SerdeUse key, SerdeUse value) {
 
@@ -45,7 +48,7 @@ public record SerdeUse(String operator, String part, String place, String option
 
     /** Names the serde and its input, unless the library has chosen the serde. */
     private String received(String input) {
-        return serde instanceof RecordSerde || serde instanceof InferredSerde
+        return serde instanceof RecordSerde || serde instanceof InferredSerde || serde instanceof Internal
                 ? ""
                 : ": " + name() + " was given " + input;
     }

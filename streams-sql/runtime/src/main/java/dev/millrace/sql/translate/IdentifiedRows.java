@@ -2,6 +2,7 @@ package dev.millrace.sql.translate;
 
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.streams.plan.RelationStep;
+import dev.millrace.streams.plan.SerdeUse;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of a result whose keys are made-up ids, with the headers that let a sink use another key. */
-record IdentifiedRows(Serde<@Nullable Object[]> rows) implements Serde<Object> {
+record IdentifiedRows(Serde<@Nullable Object[]> rows) implements Serde<Object>, SerdeUse.Internal {
 
     /** Ends the id of a row's first copy, which is the last to go. */
     private static final String FIRST_COPY = "-1";
@@ -20,8 +21,8 @@ record IdentifiedRows(Serde<@Nullable Object[]> rows) implements Serde<Object> {
         Serializer<@Nullable Object[]> serializer = rows.serializer();
         return new Serializer<>() {
             @Override
-            public byte[] serialize(String topic, Object value) {
-                throw new AssertionError("The engine passes headers");
+            public byte @Nullable [] serialize(String topic, @Nullable Object value) {
+                return serializer.serialize(topic, value instanceof Object[] row ? row : null);
             }
 
             @Override
