@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.millrace.examples.End.Day;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +22,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Copies drawn tables from each kind of end to all kinds. -Dseed draws others. */
+/** Copies drawn tables to all kinds of end, from a {@link Sample} of the kinds. -Dseed draws others. */
 @Tag("long")
 class DrawnCopiesIT {
 
@@ -49,8 +50,20 @@ class DrawnCopiesIT {
         terminal.close();
     }
 
+    static List<End.Kind> sources() {
+        return Sample.of(3, EnumSet.allOf(End.Kind.class));
+    }
+
+    static List<String> growingSources() {
+        return Sample.of(1, List.of("POSTGRESQL", "MYSQL", "PARQUET", "CSV", "JSONL"));
+    }
+
+    static List<String> mirroredSources() {
+        return Sample.of(1, List.of("CSV", "PARQUET", "POSTGRESQL", "MARIADB", "ELASTICSEARCH"));
+    }
+
     @ParameterizedTest
-    @EnumSource(End.Kind.class)
+    @MethodSource("sources")
     void each_target_has_the_rows_of_the_source(End.Kind kind, @TempDir Path ends) throws IOException, SQLException {
         Random random = new Random(SEED * End.Kind.values().length + kind.ordinal());
         End source = End.create(kind, ends.resolve("source"), node);
@@ -62,7 +75,7 @@ class DrawnCopiesIT {
 
     /** A folder gets further files. A database gets wider tables, which are read again. The mapping of an index can't grow. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MYSQL", "PARQUET", "CSV", "JSONL"})
+    @MethodSource("growingSources")
     void each_target_grows_for_the_rows_of_a_second_day(End.Kind kind, @TempDir Path ends)
             throws IOException, SQLException {
         Random random = new Random(-SEED * End.Kind.values().length - kind.ordinal());
@@ -84,7 +97,7 @@ class DrawnCopiesIT {
 
     /** An index gets the rows of an index only, whose types stay. */
     @ParameterizedTest
-    @EnumSource(names = {"POSTGRESQL", "MARIADB", "CSV", "PARQUET", "ELASTICSEARCH"})
+    @MethodSource("mirroredSources")
     void each_target_of_a_mirror_follows_changed_rows_and_types(End.Kind kind, @TempDir Path ends)
             throws IOException, SQLException {
         Random random = new Random(SEED * 1_000 + kind.ordinal());

@@ -104,14 +104,14 @@ class KilledOperationsIT {
         awaitRightTargets();
 
         changeJob();
-        terminal.run("bin/millrace apply shop.yaml --wait=0" + nodes.url(0));
+        nodes.apply("shop.yaml");
         killAndRepeat("recompute shop-sums", 5_000);
         awaitRightTargets();
 
         killAndRepeat("delete shop --purge", 3_000);
         assertNothingIsLeft();
         Sql.execute(target, "TRUNCATE orders, visits, sums");
-        terminal.run("bin/millrace apply shop.yaml --wait=0" + nodes.url(0));
+        nodes.apply("shop.yaml");
         awaitRightTargets();
     }
 
@@ -123,10 +123,10 @@ class KilledOperationsIT {
 
     /** Kills the command, and the node on which its operation runs. */
     private void killAndRepeat(String operation, int usualMs) throws IOException {
-        String line = "bin/millrace " + operation + " --yes";
+        String line = operation + " --yes";
         int node = random.nextInt(NODES);
         long earlier = nodes.operations(node);
-        try (Command first = terminal.start(line + nodes.url(node))) {
+        try (Command first = terminal.start("bin/millrace " + line + nodes.url(node))) {
             first.awaitResult(() -> assertThat(nodes.operations(node)).isGreaterThan(earlier));
             long killAtMs = System.currentTimeMillis() + random.nextInt(usualMs);
             await().until(() -> System.currentTimeMillis() >= killAtMs);
@@ -135,7 +135,7 @@ class KilledOperationsIT {
                     + " after:\n" + first.printed());
         }
         nodes.awaitReady();
-        System.out.println(terminal.run(line + nodes.url(random.nextInt(NODES))));
+        System.out.println(InProcess.run(0, line + nodes.url(random.nextInt(NODES))));
     }
 
     /** A new order shows that all parts run again. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.PostgresServer;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -30,14 +31,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs a {@link Workload} and {@link Transfers} against a source, kills its mirror, and restarts the source. The properties
- * {@code millrace.workload.seed} and {@code millrace.workload.seconds} choose another run. A failure keeps its folder, with the logs and the statements.
+ * {@code millrace.workload.seed}, {@code millrace.workload.seconds} and {@code millrace.workload.database} choose another run.
+ * A failure keeps its folder, with the logs and the statements.
  */
 @Tag("long")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
@@ -92,33 +95,38 @@ class MirrorWorkloadIT {
         }
     }
 
-    @Test
-    @EnabledIfSystemProperty(
-            named = "millrace.workload.seconds",
-            matches = ".+",
-            disabledReason = "the standby's short run has the same steps")
-    void postgres_15_stays_mirrored() throws Throwable {
-        run(new PostgresSource(terminal, PostgresSource.RELEASE_15), 1, () -> {});
+    enum Database {
+        MARIADB,
+        MYSQL,
+        POSTGRES_15,
+        POSTGRES_18
     }
 
-    @Test
-    void postgres_18_stays_mirrored() throws Throwable {
-        run(new PostgresSource(terminal, PostgresSource.RELEASE_18), 1, () -> {});
+    /** The sample has a binary log, since the other tests read PostgreSQL's log. */
+    static List<Database> databases() {
+        String named = System.getProperty("millrace.workload.database");
+        if (named != null) {
+            return List.of(Database.valueOf(named));
+        }
+        return Sample.isWhole() ? List.of(Database.values()) : Sample.of(1, List.of(Database.MARIADB, Database.MYSQL));
     }
 
-    @Test
-    void mariadb_stays_mirrored() throws Throwable {
-        run(BinlogSource.mariaDb(terminal), 1, () -> {});
-    }
-
-    @Test
-    void mysql_stays_mirrored() throws Throwable {
-        run(BinlogSource.mySql(terminal), 1, () -> {});
+    @ParameterizedTest
+    @MethodSource("databases")
+    void a_database_stays_mirrored(Database database) throws Throwable {
+        SourceServer server =
+                switch (database) {
+                    case MARIADB -> BinlogSource.mariaDb(terminal);
+                    case MYSQL -> BinlogSource.mySql(terminal);
+                    case POSTGRES_15 -> new PostgresSource(terminal, PostgresSource.RELEASE_15);
+                    case POSTGRES_18 -> new PostgresSource(terminal, PostgresSource.RELEASE_18);
+                };
+        run(server, 1, () -> {});
     }
 
     @Test
     void three_nodes_keep_a_mirror() throws Throwable {
-        run(new PostgresSource(terminal, PostgresSource.RELEASE_15), 3, () -> {});
+        run(new PostgresSource(terminal, PostgresSource.RELEASE_18), 3, () -> {});
     }
 
     @Test

@@ -45,8 +45,12 @@ final class PipelineNodes {
         }
         if (count > 1) {
             awaitReady();
-            terminal.run("bin/millrace apply " + file + " --wait=0" + url(0));
+            apply(file);
         }
+    }
+
+    void apply(String file) {
+        InProcess.run(0, "apply " + terminal.resolve(file) + " --wait=0" + url(0));
     }
 
     private String address(int node, int listener) {
@@ -131,8 +135,10 @@ final class PipelineNodes {
     }
 
     /** Returns the committed records of a topic. */
-    String records(String topic) throws IOException {
-        return terminal.run("bin/millrace tail " + topic + " --from-beginning --bootstrap-servers " + address(0, 0)
-                + " --schema-registry-url http://" + address(0, 1));
+    String records(String topic) {
+        return InProcess.run(
+                0,
+                "tail " + topic + " --from-beginning --bootstrap-servers " + address(0, 0)
+                        + " --schema-registry-url http://" + address(0, 1));
     }
 }

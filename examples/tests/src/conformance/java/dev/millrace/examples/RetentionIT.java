@@ -91,6 +91,7 @@ class RetentionIT {
 
     private static Terminal terminal;
     private static Command server;
+    private static String url;
     private static String brokers;
     private static Admin admin;
 
@@ -114,7 +115,7 @@ class RetentionIT {
                         .map(setting -> " --override " + setting)
                         .collect(Collectors.joining()));
         server.awaitOutput("millrace ready");
-        terminal.export("MILLRACE_URL", "http://127.0.0.1:" + (port + 1));
+        url = "http://127.0.0.1:" + (port + 1);
         brokers = "127.0.0.1:" + port;
         admin = Admin.create(Map.of("bootstrap.servers", brokers));
     }
@@ -136,7 +137,7 @@ class RetentionIT {
                 sinks: {report: {url: "jdbc:sqlite:web.db"}}
                 """);
         apply("web.yaml");
-        terminal.run("bin/millrace pause web-report");
+        millrace("pause web-report");
         long read = offset("doubled", OffsetSpec.latest());
 
         for (int round = 0; round < 2; round++) {
@@ -145,13 +146,13 @@ class RetentionIT {
             await().until(() -> offset("clicks", OffsetSpec.earliest()) > end + 50);
         }
         assertThat(offset("doubled", OffsetSpec.earliest())).isLessThanOrEqualTo(read);
-        terminal.run("bin/millrace resume web-report");
+        millrace("resume web-report");
 
         awaitRows("web.db", "SELECT count(*) || ' ' || sum(id) AS row FROM doubled", "101 10100");
         server.awaitResult(
                 () -> assertThat(bytesOf("clicks") + bytesOf("doubled")).isZero());
-        terminal.run("bin/millrace restart web");
-        assertThat(terminal.run("bin/millrace describe web")).doesNotContainIgnoringCase("lost");
+        millrace("restart web");
+        assertThat(millrace("describe web")).doesNotContainIgnoringCase("lost");
     }
 
     @Test
@@ -179,7 +180,7 @@ class RetentionIT {
         assertThat(apply("crm.yaml")).doesNotContain("reset offsets");
         awaitRows("copy.db", "SELECT country || customers AS row FROM countries ORDER BY 1", "JP1", "NO2");
 
-        terminal.run("bin/millrace delete crm");
+        millrace("delete crm");
         admin.deleteTopics(List.of("crm.customers")).all().get();
         Sql.on("jdbc:sqlite:" + folder.resolve("copy.db")).useHandle(handle -> handle.execute("DELETE FROM customers"));
         assertThat(apply("crm.yaml")).contains("reset offsets of crm-crm: done", "reads customers again");
@@ -210,18 +211,18 @@ class RetentionIT {
         assertThat(setting("taps", "retention.ms")).isEqualTo("-1");
         awaitRows("app.db", "SELECT count(*) AS row FROM taps", "5");
 
-        terminal.run("bin/millrace stop app-store");
+        millrace("stop app-store");
         long read = offset("taps", OffsetSpec.latest());
         Files.writeString(folder.resolve("taps.csv"), clicks(5, 20), APPEND);
         await().until(() -> offset("taps", OffsetSpec.latest()) > read + 20);
         admin.deleteRecords(Map.of(new TopicPartition("taps", 0), RecordsToDelete.beforeOffset(read + 7)))
                 .all()
                 .get();
-        terminal.run("bin/millrace resume app-store");
+        millrace("resume app-store");
         write("app.yaml", pipeline + "jobs: {late: {source: Taps/Twice.java}}\n");
         apply("app.yaml");
 
-        server.awaitResult(() -> assertThat(terminal.run("bin/millrace describe app"))
+        server.awaitResult(() -> assertThat(millrace("describe app"))
                 .contains("Lost up to 7 records", "lost its beginning: up to " + (read + 7) + " records of taps"));
     }
 
@@ -239,7 +240,7 @@ class RetentionIT {
         apply("till.yaml");
         awaitRows("till.db", "SELECT sales AS row FROM sums", "2");
 
-        terminal.run("bin/millrace stop till-sum");
+        millrace("stop till-sum");
         var sales = new TopicPartition("sales", 0);
         admin.alterConsumerGroupOffsets("stranger", Map.of(sales, new OffsetAndMetadata(1)))
                 .all()
@@ -249,19 +250,18 @@ class RetentionIT {
                 .get()
                 .isEmpty());
         Files.writeString(folder.resolve("sales.csv"), "b\n", APPEND);
-        terminal.run("bin/millrace resume till-sum");
+        millrace("resume till-sum");
 
         awaitRows("till.db", "SELECT shop || sales AS row FROM sums ORDER BY 1", "a2", "b1");
-        assertThat(terminal.run("bin/millrace describe till")).doesNotContain("twice");
+        assertThat(millrace("describe till")).doesNotContain("twice");
 
-        terminal.run("bin/millrace stop till-sum");
+        millrace("stop till-sum");
         await().ignoreExceptions()
                 .untilAsserted(() ->
                         admin.deleteConsumerGroups(List.of("till-sum")).all().get());
-        terminal.run("bin/millrace resume till-sum");
+        millrace("resume till-sum");
 
-        server.awaitResult(
-                () -> assertThat(terminal.run("bin/millrace describe till")).contains("may count records twice"));
+        server.awaitResult(() -> assertThat(millrace("describe till")).contains("may count records twice"));
     }
 
     @Test
@@ -280,8 +280,8 @@ class RetentionIT {
                 .get("parts")
                 .topicId()
                 .toString();
-        server.awaitResult(() -> assertThat(terminal.run(
-                        "bin/millrace tail connect-status --from-beginning --bootstrap-servers " + brokers))
+        server.awaitResult(() -> assertThat(
+                        InProcess.run(0, "tail connect-status --from-beginning --bootstrap-servers " + brokers))
                 .contains(id));
 
         admin.deleteTopics(List.of("parts")).all().get();
@@ -289,11 +289,10 @@ class RetentionIT {
         Files.writeString(folder.resolve("parts.csv"), "3\n", APPEND);
 
         await().ignoreExceptions().until(() -> offset("parts", OffsetSpec.latest()) > 0);
-        server.awaitResult(
-                () -> assertThat(terminal.run("bin/millrace describe stock")).contains("Topic parts was deleted"));
+        server.awaitResult(() -> assertThat(millrace("describe stock")).contains("Topic parts was deleted"));
         assertThat(apply("stock.yaml")).contains("reset offsets of stock-parts: done");
         awaitRows("stock.db", "SELECT count(*) AS row FROM parts", "3");
-        assertThat(terminal.run("bin/millrace describe stock")).doesNotContain("Topic parts was deleted");
+        assertThat(millrace("describe stock")).doesNotContain("Topic parts was deleted");
         assertThat(apply("stock.yaml")).doesNotContain("reset offsets");
     }
 
@@ -331,8 +330,12 @@ class RetentionIT {
         Files.writeString(folder.resolve(file), text);
     }
 
-    private static String apply(String file) throws IOException {
-        return terminal.run("bin/millrace apply --settle 0 " + file);
+    private static String apply(String file) {
+        return millrace("apply --settle 0 " + folder.resolve(file));
+    }
+
+    private static String millrace(String command) {
+        return InProcess.run(0, command + " --url " + url);
     }
 
     private static void awaitRows(String database, String query, String... expected) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.cli.main.Millrace;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.TopicScan;
@@ -17,9 +16,8 @@ import dev.millrace.pipeline.operate.reload.Reload;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -52,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Reloads and recomputes on a server of this process, so that each step can be broken off. With {@code -Dmillrace.rewind.each=true}, each
+ * Reloads and recomputes on a server of this process, so that each step can be broken off. In the profile {@code all}, each
  * interruption has a run of its own; {@code -Dbootstrap.servers} names other brokers.
  */
 @Tag("long")
@@ -179,11 +177,7 @@ class RewindIT {
     }
 
     private static String run(int status, String line) {
-        var out = new StringWriter();
-        int ended = new Millrace(new PrintWriter(out), new PrintWriter(out))
-                .execute((line + " --url " + server.httpAddress().orElseThrow()).split(" "));
-        assertThat(ended).as("%s: %s", line, out).isEqualTo(status);
-        return out.toString();
+        return InProcess.run(status, line + " --url " + server.httpAddress().orElseThrow());
     }
 
     private static Path declare(String name, String parts) throws IOException {
@@ -223,7 +217,7 @@ class RewindIT {
                 tables,
                 false);
         Set<String> seen = new HashSet<>();
-        boolean each = Boolean.getBoolean("millrace.rewind.each");
+        boolean each = Sample.isWhole();
         while (attempt(operation, request, line -> seen.add(line.replaceFirst(each ? ":.*" : ":.*|(?<=waiting).*", "")))
                 .isEmpty()) {
             for (String stopped : server.connectWorker()
@@ -704,7 +698,7 @@ class RewindIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "millrace.rewind.each", matches = "true")
+    @EnabledIfSystemProperty(named = "millrace.all", matches = "true")
     void indexes_are_written_and_read_again() throws Throwable {
         try (var node = new ElasticsearchNode(folder)) {
             Files.writeString(folder.resolve("sales.csv"), ROWS);
@@ -738,7 +732,7 @@ class RewindIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"follow: true", "follow: true, cursor: id", "cursor: at", "mirror: true"})
-    @EnabledIfSystemProperty(named = "millrace.rewind.each", matches = "true")
+    @EnabledIfSystemProperty(named = "millrace.all", matches = "true")
     void each_mode_is_read_again(String mode) throws Throwable {
         String name = "mode" + mode.replaceAll("\\W", "");
         String source = database(name + "-source");

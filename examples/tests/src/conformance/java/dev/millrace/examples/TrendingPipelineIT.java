@@ -17,6 +17,7 @@ import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.server.UserError;
+import dev.millrace.testing.Sample;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -129,7 +130,7 @@ class TrendingPipelineIT {
     })
     @Tag("long")
     void counts_real_tweets_exactly(String file, String layout) throws Exception {
-        assumeTrue(layout.equals("mayweather") || Boolean.getBoolean("allFiles"), "runs with -DallFiles=true");
+        assumeTrue(layout.equals("mayweather") || Sample.isWhole(), "runs in the profile all");
         Path input = SHARED_DATA.resolve(file);
         assumeTrue(Files.exists(input), () -> "not here: " + input);
 

@@ -3,7 +3,6 @@ package dev.millrace.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.millrace.cli.main.Millrace;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.pipeline.operate.OperationContext;
@@ -13,8 +12,6 @@ import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -105,13 +102,9 @@ class UnknownRowsIT {
     }
 
     private String run(int status, String line) {
-        var out = new StringWriter();
-        int ended = new Millrace(new PrintWriter(out), new PrintWriter(out))
-                .execute((line.replace("NAME", name) + " --url "
-                                + server.httpAddress().orElseThrow())
-                        .split(" "));
-        assertThat(ended).as("%s: %s", line, out).isEqualTo(status);
-        return out.toString();
+        return InProcess.run(
+                status,
+                line.replace("NAME", name) + " --url " + server.httpAddress().orElseThrow());
     }
 
     private void apply(String columns, String parts) throws IOException {

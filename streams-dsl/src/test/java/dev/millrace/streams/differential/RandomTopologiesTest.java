@@ -2,6 +2,7 @@ package dev.millrace.streams.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.testing.Sample;
 import java.util.Objects;
 import java.util.Random;
 import java.util.logging.Level;
@@ -49,8 +50,8 @@ class RandomTopologiesTest {
     @ParameterizedTest
     @MethodSource("operations")
     void a_tree_of_operators_gives_the_output_of_Kafka_Streams(Operation root) {
-        assertThat(compare(root, 2, Mode.BATCHES, 6)
-                        + compare(root, 3, Mode.BATCHES, 3)
+        assertThat(compare(root, 2, Mode.BATCHES, Sample.isWhole() ? 6 : 2)
+                        + compare(root, 3, Mode.BATCHES, Sample.isWhole() ? 3 : 1)
                         + compare(root, 4, Mode.BATCHES, 1))
                 .as("records compared")
                 .isPositive();

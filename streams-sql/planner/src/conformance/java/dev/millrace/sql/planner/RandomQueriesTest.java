@@ -9,6 +9,7 @@ import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.SqlType;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class RandomQueriesTest {
 
     static IntStream seeds() {
         int first = Integer.getInteger("millrace.sql.seed", 0);
-        return IntStream.range(first, first + Integer.getInteger("millrace.sql.seeds", 80));
+        return IntStream.range(first, first + Integer.getInteger("millrace.sql.seeds", Sample.isWhole() ? 5_000 : 80));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -8,6 +8,7 @@ import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.testing.Sample;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlLogicTest {
 
     /** Runs one of so many queries. */
-    private static final int EVERY = Integer.getInteger("millrace.sql.every", 40);
+    private static final int EVERY = Integer.getInteger("millrace.sql.every", Sample.isWhole() ? 1 : 40);
 
     private static final Pattern CREATE = Pattern.compile("CREATE TABLE (\\w+)\\((.*)\\)");
     private static final Pattern INSERT = Pattern.compile("INSERT INTO (\\w+)(?:\\((.*)\\))? VALUES\\((.*)\\)");

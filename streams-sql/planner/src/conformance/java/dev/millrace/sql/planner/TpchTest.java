@@ -8,6 +8,7 @@ import dev.millrace.sql.expression.TextForms;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
+import dev.millrace.testing.Sample;
 import io.trino.tpch.CustomerGenerator;
 import io.trino.tpch.Distributions;
 import io.trino.tpch.LineItemGenerator;
@@ -46,7 +47,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class TpchTest {
 
-    private static final double SCALE = Double.parseDouble(System.getProperty("millrace.sql.scale", "0.003"));
+    private static final double SCALE =
+            Double.parseDouble(System.getProperty("millrace.sql.scale", Sample.isWhole() ? "0.01" : "0.003"));
 
     /** The rows of a table by their ids, and then their changes, with null for a deletion. */
     private record Contents(Map<Long, Map<String, Object>> first, Map<Long, Map<String, Object>> changes) {}
