@@ -9,6 +9,8 @@
 
   <properties>
     <kafka.version>4.3.2</kafka.version>
+    <!-- For the jars that can't be resolved in the bundled release. The broker uses none of them. -->
+    <kafka.previous.version>4.3.1</kafka.previous.version>
   </properties>
 
   <dependencies>
@@ -32,7 +34,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients-integration-tests</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.previous.version}</version>
       <classifier>test</classifier>
     </dependency>
     <dependency>
@@ -106,7 +108,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams-integration-tests</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.previous.version}</version>
       <classifier>test</classifier>
     </dependency>
     <dependency>
@@ -128,18 +130,18 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.previous.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.previous.version}</version>
       <classifier>test</classifier>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>${kafka.version}</version>
+      <version>${kafka.previous.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -199,7 +201,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
-      <version>4.2.20.Final</version>
+      <version>4.2.21.Final</version>
     </dependency>
     <!-- Every SASL test in Scala loads the class of Kafka's Kerberos server. -->
     <dependency>
