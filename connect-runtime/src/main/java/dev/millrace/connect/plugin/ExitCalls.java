@@ -28,9 +28,10 @@ final class ExitCalls {
      * @throws IllegalArgumentException when the class file is newer than ASM
      */
     static byte[] replace(byte[] classFile) {
-        // The constant pool has each name after its length in two bytes.
+        // The constant pool has each name after its length in two bytes. The first is a zero, too common for a fast
+        // search.
         String text = new String(classFile, StandardCharsets.ISO_8859_1);
-        boolean mentioned = (text.contains("\0\4exit") || text.contains("\0\4halt"))
+        boolean mentioned = (text.contains("\4exit") || text.contains("\4halt"))
                 && OWNERS.stream().anyMatch(text::contains);
         return mentioned ? ClassRewriter.rewrite(classFile) : classFile;
     }

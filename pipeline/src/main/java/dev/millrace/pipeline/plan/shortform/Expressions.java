@@ -1,7 +1,11 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.pipeline.declaration.Endpoint;
+import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.plan.shortform.type.Draft;
 import dev.millrace.pipeline.plan.shortform.type.SourceType;
@@ -15,9 +19,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.transforms.Transformation;
 
 /** Translates {@code where} and {@code select} into transformations. The filter comes first. */
-final class Expressions {
+public final class Expressions {
 
     private static final String PACKAGE = "dev.millrace.connector.transforms.";
     private static final String SQL_RULES = "sql.rules";
@@ -32,6 +37,20 @@ final class Expressions {
     private static final Pattern GUARD = Pattern.compile("(?<![\\w.])(has\\s*\\(|topic\\b|in\\s+value\\b(?![.\\[]))");
 
     private Expressions() {}
+
+    /** Compiles one expression if a pipeline has any. The first one loads 1,700 classes. */
+    public static void preload(Pipeline pipeline, Plugins plugins) {
+        Stream<Endpoint> ends = Stream.concat(
+                pipeline.shortForm().sources().stream().map(Source::endpoint),
+                pipeline.shortForm().sinks().stream().map(Sink::endpoint));
+        if (ends.anyMatch(end -> end.where() != null || !end.select().isEmpty())) {
+            try (Transformation<?> filter = plugins.find(
+                            PluginType.TRANSFORMATION, PACKAGE + "ExpressionFilter", "where")
+                    .newInstance(Transformation.class)) {
+                filter.configure(Map.of("condition", "value.id > 0"));
+            }
+        }
+    }
 
     /** Translates a source with its expressions. A key that {@code select} computes is taken after them, unless it is a table's. */
     static void translate(Source source, SourceType type, Draft draft) {

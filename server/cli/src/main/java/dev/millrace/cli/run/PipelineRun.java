@@ -189,6 +189,7 @@ public final class PipelineRun implements AutoCloseable {
         Path data = file.data();
         Pipeline declared = file.resolve();
         try (var server = new PendingServer(RunServerConfig.withoutWorker(options, data))) {
+            classes.preload(file, declared);
             var descriptions = new RunDescriptions(file, classes);
             PipelinePart planned = PipelinePart.of(declared, options.only(), descriptions);
             boolean untilDone = options.untilDone() == null

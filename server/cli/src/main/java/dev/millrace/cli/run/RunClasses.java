@@ -6,14 +6,21 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.shortform.Expressions;
 import dev.millrace.pipeline.show.ViewQuery;
 import dev.millrace.server.UserError;
+import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.config.ServerConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Owns the class loaders of a run. Its checks, its worker and its summary share them: a class of a second loader is
@@ -21,8 +28,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunClasses implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RunClasses.class);
+
     private final List<Closeable> opened = new ArrayList<>();
     private @Nullable Plugins plugins;
+
+    /** Its thread owns the other fields until it is done. */
+    private CompletableFuture<?> preloading = CompletableFuture.completedFuture(null);
+
+    /** Finds the plugins and loads the slow ones of a pipeline on another thread, while the caller plans the jobs. */
+    void preload(RunFile file, Pipeline pipeline) {
+        Runnable load = () -> {
+            try {
+                ServerConfig config = RunServerConfig.toDescribe(file.options(), file.data(), Map.of());
+                Expressions.preload(pipeline, discover(MillraceServer.workerConfig(config, "127.0.0.1:0")));
+            } catch (RuntimeException | LinkageError e) {
+                LOG.debug("Plugins are not preloaded; the run's checks report the cause", e);
+            }
+        };
+        preloading = preloading.thenRunAsync(load, work -> new Thread(work, "millrace-preload").start());
+    }
 
     /**
      * Returns the plugins of the run's worker.
@@ -30,6 +55,11 @@ final class RunClasses implements AutoCloseable {
      * @throws UserError when the plugin path can't be used
      */
     Plugins plugins(WorkerConfig worker) {
+        preloading.join();
+        return discover(worker);
+    }
+
+    private Plugins discover(WorkerConfig worker) {
         if (plugins == null) {
             try {
                 plugins = open(ConnectWorker.discoverPlugins(worker));
@@ -58,6 +88,7 @@ final class RunClasses implements AutoCloseable {
 
     @Override
     public void close() {
+        preloading.join();
         try {
             for (Closeable loader : opened) {
                 loader.close();

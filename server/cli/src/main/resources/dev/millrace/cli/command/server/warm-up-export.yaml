@@ -4,6 +4,7 @@ sources:
   few: {path: few.csv, key: id}
 sinks:
   tables: {url: "jdbc:sqlite:export.db"}
+  times: {url: "jdbc:h2:file:${data.dir}/export", select: {seen_at: fromMillis(value.id)}}
   parquet: {path: few.parquet}
   json: {path: few.jsonl}
   csv: {path: csv}
