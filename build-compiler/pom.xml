@@ -15,7 +15,6 @@
   <properties>
     <!-- Every other module waits for this one, and tests it by being compiled. -->
     <maven.test.skip>true</maven.test.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>

@@ -14,6 +14,12 @@
   <name>Millrace :: rows</name>
   <description>Logical types, exact conversions, and the codecs for Avro and JSON.</description>
 
+  <properties>
+    <!-- The other libraries need this one. It has no API for users, but Maven Central requires Javadoc. -->
+    <unpublished>false</unpublished>
+    <javadoc.sources>dev/millrace/rows/*.java</javadoc.sources>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -12,6 +12,11 @@
 
   <artifactId>millrace-streams-dsl</artifactId>
   <name>Millrace :: streams-dsl</name>
+  <description>A library for stream processing on Kafka topics: its DSL, its engine and a test driver.</description>
+
+  <properties>
+    <unpublished>false</unpublished>
+  </properties>
 
   <dependencies>
     <dependency>

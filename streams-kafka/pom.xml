@@ -12,8 +12,10 @@
 
   <artifactId>millrace-streams-kafka</artifactId>
   <name>Millrace :: streams-kafka</name>
+  <description>Runs applications of Kafka Streams on Millrace's engine.</description>
 
   <properties>
+    <unpublished>false</unpublished>
     <!-- No other module builds beside this one, and many of its tests wait for clients. -->
     <forkCount>${test.forks}</forkCount>
     <kafka-4.4.version>4.4.0</kafka-4.4.version>

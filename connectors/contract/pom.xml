@@ -15,6 +15,10 @@
   <name>Millrace :: connectors :: contract</name>
   <description>Tests that every connector for Kafka Connect should pass, for JUnit 5.</description>
 
+  <properties>
+    <unpublished>false</unpublished>
+  </properties>
+
   <dependencies>
     <!-- Only for SinkTargetContract, whose sinks have it themselves. -->
     <dependency>

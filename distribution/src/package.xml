@@ -82,6 +82,10 @@
       <outputDirectory>docs</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>target/repository</directory>
+      <outputDirectory>repository</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>service</directory>
       <outputDirectory>service</outputDirectory>
     </fileSet>
@@ -95,4 +99,9 @@
       </includes>
     </fileSet>
   </fileSets>
+  <files>
+    <file>
+      <source>target/javadoc.jar</source>
+    </file>
+  </files>
 </assembly>

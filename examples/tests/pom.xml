@@ -16,7 +16,6 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <maven.source.skip>true</maven.source.skip>
     <!-- The build ends with this module, so the second core is free. -->
     <forkCount>${test.forks}</forkCount>
   </properties>

@@ -14,6 +14,10 @@
   <name>Millrace :: schemas :: serde</name>
   <description>A client of schema registries, and an Avro serde in Confluent's wire format.</description>
 
+  <properties>
+    <unpublished>false</unpublished>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

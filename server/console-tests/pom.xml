@@ -16,7 +16,6 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <maven.source.skip>true</maven.source.skip>
   </properties>
 
   <dependencies>
