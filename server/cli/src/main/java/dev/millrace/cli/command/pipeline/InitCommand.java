@@ -26,27 +26,36 @@ public final class InitCommand extends ResultCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.flag("java", "Write the job in Java instead of SQL. It then needs a JDK."));
+                .addOption(Command.flag("java", "Write the job in Java instead of SQL. It then needs a JDK."))
+                .addOption(Command.flag("maven", "Write a Maven project, with the job in Java and its unit test."));
     }
 
     @Override
     protected Result run(Invocation invocation) throws UsageException {
         Path folder =
                 Path.of(invocation.argument().filter(given -> !given.isEmpty()).orElse("."));
-        Path home = Path.of(System.getProperty("millrace.home", ".")).toAbsolutePath();
-        List<String> files =
-                Example.writeTo(folder, home.resolve("config/pipeline.schema.json"), invocation.has("java")).stream()
-                        .map(file -> file.normalize().toString())
-                        .toList();
+        List<String> files = example(folder, invocation).write().stream()
+                .map(file -> file.normalize().toString())
+                .toList();
         String argument = ShellText.quote(folder.toString());
         List<String> lines = new ArrayList<>();
         files.forEach(file -> lines.add("Wrote " + file));
         lines.addAll(List.of(
                 "",
                 "Next:",
-                "  millrace test " + argument + "    # tests the job",
+                invocation.has("maven")
+                        ? "  mvn verify -f " + argument + "    # builds and tests the job"
+                        : "  millrace test " + argument + "    # tests the job",
                 "  millrace run " + argument + "     # runs the pipeline, and shows the sales by country",
                 "  millrace apply " + argument + "   # deploys it to a running millrace server"));
         return new Result(Map.of("files", files), lines);
+    }
+
+    private static Example example(Path folder, Invocation invocation) {
+        Path home = Path.of(System.getProperty("millrace.home", ".")).toAbsolutePath();
+        if (invocation.has("maven")) {
+            return Example.withMaven(folder, home);
+        }
+        return invocation.has("java") ? Example.inJava(folder, home) : Example.inSql(folder, home);
     }
 }
