@@ -32,7 +32,8 @@ final class Links {
     }
 
     /**
-     * Rewrites the links of a page. A link to a file that the site lacks, such as a source file, becomes its text and path.
+     * Rewrites the links of a page. A link to a source file of the API leads to its Javadoc. A link to a file that the site lacks
+     * becomes its text and path.
      *
      * @param source the path of the page's Markdown in the project
      */
@@ -46,7 +47,7 @@ final class Links {
             String fragment = target.getFragment() == null ? "" : "#" + target.getFragment();
             String name =
                     path.startsWith(DOCS) || path.equals("/" + Manual.CHANGELOG) ? pageName(path.substring(1)) : path;
-            Stream.of(name + (path.endsWith(".md") ? ".html" : ""), name + "/index.html")
+            Stream.of(name + (path.endsWith(".md") ? ".html" : ""), name + "/index.html", Javadoc.pageOf(path))
                     .filter(files::contains)
                     .findFirst()
                     .ifPresentOrElse(

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Builds the files of the site. They refer only to each other, and work from a folder and under the console's policy. */
+/** Builds the files of the site. They load only each other, and work from a folder and under the console's policy. */
 final class Site {
 
     private static final String OWN = "/dev/millrace/manual/";
@@ -46,6 +46,7 @@ final class Site {
     static Map<String, byte[]> build(Path home) throws IOException {
         var site = new Site();
         site.read(home);
+        site.files.putAll(Javadoc.files(home));
         site.addSections();
         site.addListsOfFolders();
         site.rewriteLinks();

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +47,7 @@ class ManualTest {
         @Test
         void each_link_leads_to_a_file_and_an_anchor_of_the_site_and_nothing_loads_from_outside() {
             List<String> pages = SITE.keySet().stream()
-                    .filter(path -> path.endsWith(".html"))
+                    .filter(path -> path.endsWith(".html") && !path.startsWith(Javadoc.FOLDER))
                     .toList();
 
             assertThat(pages).contains("index.html", "guide/start.html", "design/index.html", "changelog.html");
@@ -133,6 +135,22 @@ class ManualTest {
                                     "[b](b.md#b), [all](../guide/), [its *tests*](../../rows/README.md#tests), [config](../../config)"))
                     .contains("<a href=\"../guide/b.html#b\">b</a>, <a href=\"../guide/index.html\">all</a>, ")
                     .contains("its <em>tests</em> (<code>rows/README.md</code>), <code>config</code>");
+        }
+
+        @Test
+        void a_link_to_a_source_file_of_the_api_leads_to_its_javadoc() throws IOException {
+            try (var jar = new ZipOutputStream(Files.newOutputStream(home.resolve("javadoc.jar")))) {
+                for (String name : List.of("p/", "p/Job.html", "p/package-summary.html")) {
+                    jar.putNextEntry(new ZipEntry(name));
+                }
+            }
+
+            String links = "[a](%1$s/Job.java) [b](%1$s/package-info.java) [c](%1$s/Internal.java)";
+
+            assertThat(page(links.formatted("../../dsl/src/main/java/p")))
+                    .contains("<a href=\"../javadoc/p/Job.html\">a</a>")
+                    .contains("<a href=\"../javadoc/p/package-summary.html\">b</a>")
+                    .contains("c (<code>dsl/src/main/java/p/Internal.java</code>)");
         }
 
         @Test
