@@ -26,13 +26,17 @@
         <striplinebreaks/>
       </filterchain>
     </loadresource>
+    <!-- Newer JDKs add megabytes of fonts. -->
+    <condition property="fonts" value="--no-fonts" else="">
+      <javaversion atleast="23"/>
+    </condition>
     <javadoc destdir="target/javadoc" classpathref="maven.test.classpath" encoding="UTF-8" locale="en" failonerror="true"
              windowtitle="Millrace" doctitle="Millrace ${project.version}" notree="true" nohelp="true">
       <fileset dir="../streams-dsl/src/main/java" includes="${api}"/>
       <fileset dir="../streams-kafka/src/main/java" includes="${api}"/>
       <fileset dir="../schemas/serde/src/main/java" includes="${api}"/>
       <fileset dir="../connectors/contract/src/main/java" includes="${api}"/>
-      <arg line="-quiet -notimestamp -Xdoclint:all,-missing -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
+      <arg line="${fonts} -quiet -notimestamp -Xdoclint:all,-missing -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
     </javadoc>
     <zip basedir="target/javadoc" destfile="target/javadoc.jar" compress="false" modificationtime="${project.build.outputTimestamp}"/>
   </target>

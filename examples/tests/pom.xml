@@ -115,6 +115,7 @@
         <configuration>
           <systemPropertyVariables>
             <millrace.package>${project.basedir}/../../distribution/target/millrace-${project.version}</millrace.package>
+            <millrace.local.repository>${settings.localRepository}</millrace.local.repository>
           </systemPropertyVariables>
         </configuration>
         <executions>

@@ -77,7 +77,7 @@ class LibrariesIT {
     /** Links to the other groups in this build's local repository, which saves their download. */
     private Path localRepositoryWithoutMillrace() throws IOException {
         Path local = Files.createDirectory(terminal.resolve("local-repository"));
-        try (var groups = Files.list(Path.of(System.getProperty("localRepository")))) {
+        try (var groups = Files.list(Path.of(System.getProperty("millrace.local.repository")))) {
             for (Path group : groups.filter(path -> !path.endsWith("dev")).toList()) {
                 Files.createSymbolicLink(local.resolve(group.getFileName()), group);
             }
