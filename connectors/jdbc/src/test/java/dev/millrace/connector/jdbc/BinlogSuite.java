@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
@@ -342,6 +344,31 @@ abstract class BinlogSuite extends BinlogFixture {
                 .begin();
 
         assertThat(reader.obstacle("t")).contains("GRANT SELECT ON", "`other` TO");
+    }
+
+    @Test
+    void a_table_that_is_granted_by_column_is_compared_until_the_printed_grant_shows_its_cascades() throws Exception {
+        sql(
+                "create table other (id int primary key)",
+                "alter table t add foreign key (a) references other (id) on delete cascade");
+        String user =
+                newUser("select (id, a, b) on t", "select on other", "replication slave, replication client on *.*");
+        String obstacle = reader(user).begin().obstacle("t");
+        assertThat(obstacle).contains("its foreign keys");
+
+        sql(obstacle.replaceFirst(".*; run ", ""));
+        assertThat(reader(user).begin().obstacle("t")).isNull();
+    }
+
+    @Test
+    void partial_rows_get_one_warning_that_names_the_setting() throws Exception {
+        sql("insert into t values (1, 1, 1)");
+        BinlogReader reader = begin();
+        LoggedWarnings warnings = closing(new LoggedWarnings(JdbcSourceTask.class));
+        sql("set binlog_row_image = MINIMAL", "update t set a = 7", "update t set a = 8");
+        reader.read();
+
+        assertThat(warnings.lines()).singleElement().asString().contains("binlog_row_image = 'FULL'");
     }
 
     @ParameterizedTest

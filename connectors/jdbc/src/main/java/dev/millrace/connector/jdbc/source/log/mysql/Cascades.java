@@ -70,10 +70,10 @@ final class Cascades {
                 .forEach(
                         child -> obstacles.put(child, "changes may cascade to it from the system-versioned " + table)));
         for (TableName table : hidden) {
-            String obstacle =
-                    "changes may cascade to it through " + table + ", which the user can't see; run GRANT SELECT ON "
-                            + Names.quoted(table) + " TO " + server.account() + ";";
+            String grant = "; run GRANT SELECT ON " + Names.quoted(table) + " TO " + server.account() + ";";
+            String obstacle = "changes may cascade to it through " + table + ", which the user can't see" + grant;
             below(server.folded(table)).forEach(child -> obstacles.put(child, obstacle));
+            obstacles.put(server.folded(table), "the user can't see its foreign keys, which may cascade" + grant);
         }
     }
 

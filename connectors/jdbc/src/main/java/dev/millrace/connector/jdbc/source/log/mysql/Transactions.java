@@ -76,6 +76,7 @@ final class Transactions {
     private Place reached = Place.NONE;
     private long createdMs;
     private boolean hasWarned;
+    private boolean hasWarnedOfPartialRows;
 
     Transactions(EventStream events, Position position, FollowedTables tables) {
         this.events = events;
@@ -245,6 +246,11 @@ final class Transactions {
             transaction.untold.add(map.table());
             if (decoder == null && tables.reportsMisfit(map.table())) {
                 ready.add(new LogEvent.Altered());
+            } else if (decoder != null && !hasWarnedOfPartialRows) {
+                hasWarnedOfPartialRows = true;
+                LOG.warn(
+                        "A table is read again whenever the binary log has only parts of its rows, which has happened to {}; let the server and all sessions keep binlog_row_image = 'FULL', without PARTIAL_JSON",
+                        map.table());
             }
             open = null;
         } else if (rows.remainingBytes() == 0) {
