@@ -538,4 +538,62 @@ class PostgresLogTest extends LogFixture {
         assertThat(words(records).replaceAll(" ?-offset", "").strip()).isEqualTo("1=a -1 2=a 2=b");
         assertThatThrownBy(() -> until("TRUNCATE")).hasMessageContaining("table public.t was truncated");
     }
+
+    /** Creates a role, whose name has that of the database since the server is shared. */
+    private String newRole(String name, String options) {
+        String role = name + "_" + value("current_database()");
+        sql("create role " + role + " login " + options, "grant select on all tables in schema public to " + role);
+        return role;
+    }
+
+    private String urlOf(String role) {
+        return url.replace("user=postgres", "user=" + role);
+    }
+
+    private String compare() {
+        source.offsets.keySet().removeIf(partition -> !partition.containsKey(Mirror.PARTITION));
+        return words(source.start().readAll());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"table.whitelist=t", "table.whitelist=shown", "query=select * from t"})
+    void row_level_security_that_is_turned_on_later_fails_a_comparison_until_it_is_accepted(String selection) {
+        String reader = newRole("reader", "");
+        sql("create view shown as select * from t", "alter view shown owner to " + reader);
+        source.set("connection.url=" + urlOf(reader), "mirror.log=false", "topic.prefix=shop", selection);
+        assertThat(compare()).endsWith("=a");
+
+        sql("alter table t enable row level security");
+        assertThatThrownBy(this::compare).hasMessageContaining("row-level security now applies");
+        source.set("row.security.accept=true");
+        assertThat(compare()).isEmpty();
+    }
+
+    @Test
+    void policies_are_refused_only_after_the_mirror_has_seen_all_rows() {
+        source.set("connection.url=" + urlOf(newRole("reader", "")), "mirror.log=false");
+        sql(
+                "insert into t values (2, 'b')",
+                "alter table t enable row level security",
+                "create policy one on t using (id = 1)");
+        assertThat(List.of(compare(), compare())).containsOnly("1=a");
+        sql("create policy every on t using (true)");
+        assertThat(compare()).isEqualTo("1=a 2=b");
+
+        sql("alter policy every on t to postgres");
+        assertThatThrownBy(this::compare).hasMessageContaining("row-level security now applies");
+    }
+
+    @Test
+    void a_followed_table_that_gets_row_level_security_is_not_compared() {
+        String owner = newRole("owner", "replication");
+        sql(
+                "alter table t owner to " + owner,
+                "grant create on database " + value("current_database()") + " to " + owner);
+        source.set("connection.url=" + urlOf(owner));
+        run();
+        sql("alter table t enable row level security, force row level security");
+
+        assertThat(words(until("CANCEL"))).isEqualTo("READ CANCEL");
+    }
 }

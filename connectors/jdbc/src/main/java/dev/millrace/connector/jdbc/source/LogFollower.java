@@ -108,6 +108,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 config,
                 relations.session().database().contact(),
                 heap,
+                new RowSecurity(config, outlet.offsets(), outlet.queue()::put),
                 rows -> {
                     status.remaining.onSent(rows.get(0).topic(), rows.size() - 1);
                     outlet.queue().put(outlet.translation().apply(rows));

@@ -214,6 +214,8 @@ final class MirroredTables {
             if (table.obstacle != null) {
                 compared.computeIfAbsent(table.obstacle, reason -> new ArrayList<>())
                         .add(table.name);
+            } else {
+                out.store(RowSecurity.partition(table.topic()), RowSecurity.ALL_ROWS);
             }
         }
         out.store(

@@ -115,12 +115,13 @@ final class ScanFactory {
                 scans.add(scan(planner, plan, offset, records.reader(), records.factory()));
             }
         }
-        Runnable afterFirstRound = config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
-                        && table != null
-                        && !hasOffset
-                        && config.share.isFirst()
-                ? () -> defineIfEmpty(table, relation, records.schema(), records.factory())
-                : () -> {};
+        boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && !hasOffset && config.share.isFirst();
+        Runnable afterFirstRound = () -> {
+            new RowSecurity(config, storedOffsets, batches).check(relations, relation, topic.name());
+            if (defines && table != null) {
+                defineIfEmpty(table, relation, records.schema(), records.factory());
+            }
+        };
         return new Source(relation, topic.name(), planner.following(), scans, afterFirstRound);
     }
 

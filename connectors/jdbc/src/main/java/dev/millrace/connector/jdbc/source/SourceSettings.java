@@ -28,6 +28,7 @@ public final class SourceSettings {
     static final String TIMESTAMP_DELAY_MS = "timestamp.delay.interval.ms";
     static final String WAIT_FOR_TRANSACTIONS = "wait.for.open.transactions";
     static final String VALIDATE_NON_NULL = "validate.non.null";
+    static final String ACCEPT_ROW_SECURITY = "row.security.accept";
     public static final String PATTERNS = "table.patterns";
     static final String WHITELIST = "table.whitelist";
     static final String BLACKLIST = "table.blacklist";
@@ -150,7 +151,13 @@ public final class SourceSettings {
                         ConfigDef.Type.BOOLEAN,
                         true,
                         Importance.LOW,
-                        "Whether a table is refused at the start if rows have null in the incrementing column. Such rows are not read.");
+                        "Whether a table is refused at the start if rows have null in the incrementing column. Such rows are not read.")
+                .define(
+                        ACCEPT_ROW_SECURITY,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.LOW,
+                        "Whether a mirror goes on when row-level security is turned on for its source. It then deletes the hidden rows from its targets.");
     }
 
     private static ConfigDef tables(ConfigDef definition) {

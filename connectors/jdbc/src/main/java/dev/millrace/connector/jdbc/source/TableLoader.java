@@ -39,6 +39,7 @@ final class TableLoader implements AutoCloseable {
     private final SourceConfig config;
     private final Contact contact;
     private final HeapShare heap;
+    private final RowSecurity security;
     private final Consumer<List<SourceRecord>> batches;
     private final InstantSource clock;
     private final ExecutorService thread;
@@ -49,11 +50,13 @@ final class TableLoader implements AutoCloseable {
             SourceConfig config,
             Contact contact,
             HeapShare heap,
+            RowSecurity security,
             Consumer<List<SourceRecord>> batches,
             InstantSource clock) {
         this.config = config;
         this.contact = contact;
         this.heap = heap;
+        this.security = security;
         this.batches = batches;
         this.clock = clock;
         String name = Thread.currentThread().getName() + "-tables";
@@ -71,8 +74,8 @@ final class TableLoader implements AutoCloseable {
             Relations open =
                     relations == null ? config.relationsOf(Database.connect(config.connection, 0, contact)) : relations;
             relations = open;
-            open.session().beginWith(snapshot);
             for (Load load : loads) {
+                open.session().beginWith(snapshot);
                 try {
                     read(open, load);
                 } catch (JdbiException e) {
@@ -108,6 +111,8 @@ final class TableLoader implements AutoCloseable {
         for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
             scan.step();
         }
+        session.beginWith(List.of()); // The present policies have applied, also in an older snapshot.
+        security.check(open, records.planner().relation(), records.topic().name());
         boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
         if (isEmpty
                 && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)

@@ -208,6 +208,17 @@ final class PostgresSourceDialect implements SourceDialect {
                 + " WHERE c.relrowsecurity AND row_security_active(c.oid)";
     }
 
+    /** A policy {@code USING (true)} shows all rows, unless a restrictive one applies too. */
+    @Override
+    public String refusePoliciesQuery() {
+        return """
+                SELECT set_config('row_security', 'off', true) FROM pg_policies
+                WHERE schemaname = ? AND tablename = ? AND cmd IN ('SELECT', 'ALL')
+                    AND roles && ARRAY(SELECT rolname FROM pg_roles WHERE pg_has_role(oid, 'USAGE') UNION SELECT 'public')
+                HAVING (bool_or(qual = 'true') AND bool_and(permissive = 'PERMISSIVE')) IS NOT TRUE
+                    AND EXISTS (SELECT 1 FROM pg_class WHERE relrowsecurity)""";
+    }
+
     @Override
     public String typeNamesQuery(List<String> columns, String from, String alias) {
         return """

@@ -152,6 +152,14 @@ public interface SourceDialect {
         return null;
     }
 
+    /**
+     * Returns a query after which its transaction fails with the state 42501 where policies would filter rows; or null. It takes schema
+     * and name of a table, and has no row if no policy can hide rows of that table.
+     */
+    default @Nullable String refusePoliciesQuery() {
+        return null;
+    }
+
     /** Returns a query for schema and name of each partition or inheriting table, and then of its parent; or null. */
     default @Nullable String childTablesQuery() {
         return null;

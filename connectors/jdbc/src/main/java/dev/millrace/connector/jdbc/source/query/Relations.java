@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.dialect.Survey;
@@ -24,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -79,6 +81,25 @@ public record Relations(Session session, Dialect dialect) {
     /** Returns the tables of which policies hide rows from this user. */
     public Set<TableName> restricted() {
         return tables(session.dialect().restrictedTablesQuery());
+    }
+
+    /** Returns whether policies may hide rows of a readable relation, also those of the tables behind a view or query. */
+    public boolean isRestricted(Relation relation) {
+        TableName table = relation.table();
+        var refusePolicies = new Sql(
+                Objects.requireNonNull(session.dialect().refusePoliciesQuery()),
+                table == null ? List.of("", "") : List.copyOf(table.parts()));
+        try {
+            session.inSnapshot(connection -> session.execute(connection, refusePolicies, 1, ResultSet::next)
+                    && session.execute(connection, noRows("1", relation.from()), 1, ResultSet::next));
+            return false;
+        } catch (JdbiException e) {
+            SQLException cause = Database.cause(e);
+            if (cause == null || !"42501".equals(cause.getSQLState())) {
+                throw e;
+            }
+            return true;
+        }
     }
 
     private Set<TableName> tables(@Nullable String query) {
