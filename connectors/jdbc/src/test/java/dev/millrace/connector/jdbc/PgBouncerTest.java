@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.connector.contract.LoggedWarnings;
+import dev.millrace.connector.jdbc.source.JdbcSourceTask;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The sink shares the one connection of a transaction pool with another program. */
+/** A connector shares the one connection of a pool with another program. */
 @Tag("long")
 class PgBouncerTest {
 
@@ -88,6 +92,58 @@ class PgBouncerTest {
         }
     }
 
+    @Test
+    void a_mirror_and_the_release_of_its_slot_leave_no_setting_and_no_lock(@TempDir Path folder) throws IOException {
+        assumeTrue(Files.isExecutable(PROGRAM), "no pgbouncer on this machine");
+        String direct = PostgresServer.newDatabase();
+        int port = FreePorts.next();
+        Process pooler = start(folder, URI.create(direct.substring("jdbc:".length())), port);
+        try (TestSource source = mirror(direct);
+                Handle other = Jdbi.open(awaitUrl(port))) {
+            source.start().readUntil(records -> source.offsets.containsKey(Mirror.LOG));
+            source.set("connection.url=" + awaitUrl(port), "mirror.log=false")
+                    .start()
+                    .readAll();
+
+            assertThat(other.select("""
+                    SELECT name FROM pg_settings WHERE source = 'session' AND name NOT IN ('TimeZone', 'DateStyle', 'application_name', 'client_encoding')
+                    UNION SELECT locktype FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()
+                    UNION SELECT slot_name FROM pg_replication_slots WHERE database = current_database()""").mapTo(String.class).list()).isEmpty();
+        } finally {
+            pooler.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void a_mirror_compares_and_names_the_cause_when_the_pool_is_too_small_for_the_log(@TempDir Path folder)
+            throws IOException {
+        assumeTrue(Files.isExecutable(PROGRAM), "no pgbouncer on this machine");
+        int port = FreePorts.next();
+        Process pooler =
+                start(folder, URI.create(PostgresServer.newDatabase().substring("jdbc:".length())), port, "session");
+        try (TestSource source = mirror(awaitUrl(port));
+                var warnings = new LoggedWarnings(JdbcSourceTask.class)) {
+            assertThat(LogFixture.words(source.start().readAll())).isEqualTo("1=a");
+            assertThat(warnings.lines()).anyMatch(line -> line.contains("the pooler has no free connection"));
+        } finally {
+            pooler.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static TestSource mirror(String url) {
+        Jdbi.create(url)
+                .useHandle(shop ->
+                        shop.execute("CREATE TABLE t (id int PRIMARY KEY, v text); INSERT INTO t VALUES (1, 'a')"));
+        return new TestSource(
+                url,
+                "name=shop",
+                "mode=auto",
+                "pk.mode=auto",
+                "poll.interval.ms=-1",
+                "mirror.enable=true",
+                "mirror.comparison=true");
+    }
+
     private static String awaitUrl(int port) {
         String url = "jdbc:postgresql://127.0.0.1:" + port + "/shop?user=postgres&prepareThreshold=0";
         await().atMost(Duration.ofMinutes(1))
@@ -97,6 +153,10 @@ class PgBouncerTest {
     }
 
     private static Process start(Path folder, URI server, int port) throws IOException {
+        return start(folder, server, port, "transaction");
+    }
+
+    private static Process start(Path folder, URI server, int port, String mode) throws IOException {
         // PgBouncer refuses to run as root.
         String user = System.getProperty("user.name").equals("root") ? "user = nobody" : "";
         Path settings = Files.writeString(folder.resolve("pgbouncer.ini"), """
@@ -107,12 +167,12 @@ class PgBouncerTest {
                 listen_port = %d
                 unix_socket_dir =
                 auth_type = any
-                pool_mode = transaction
+                pool_mode = %s
                 default_pool_size = 1
                 ignore_startup_parameters = extra_float_digits
                 %s
                 """.formatted(
-                        server.getPort(), server.getPath().substring(1), port, user));
+                        server.getPort(), server.getPath().substring(1), port, mode, user));
         return new ProcessBuilder(PROGRAM.toString(), settings.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
+import dev.millrace.connector.jdbc.source.log.postgres.SlotRelease;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
@@ -17,7 +18,7 @@ public final class ChangeLogs {
     /** Returns null for a database without one. */
     static @Nullable ChangeLog of(SourceConfig config, Session session) {
         if (config.connection.dialect() instanceof PostgresDialect) {
-            return new PostgresLog(config.connection, config.name());
+            return new PostgresLog(config.connection, session.database(), config.name());
         }
         return config.connection.dialect() instanceof MySqlDialect
                 ? new MySqlLog(config.connection, session, config.name())
@@ -32,9 +33,7 @@ public final class ChangeLogs {
      */
     public static void release(SourceConfig config, Map<String, ?> position) {
         if (config.connection.dialect() instanceof PostgresDialect) {
-            try (var log = new PostgresLog(config.connection, config.name())) {
-                log.release(position);
-            }
+            SlotRelease.run(config.connection, config.name(), position);
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.source.log.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -61,20 +60,15 @@ final class Lookups {
         BitSet absent = new BitSet();
         wanted.forEach(each -> absent.or(each.row.absent()));
         int[] places = absent.stream().toArray();
-        int count = 0;
-        try (PreparedStatement statement = sql.connection().prepareStatement(query(table, places))) {
-            for (int i = 0; i < table.key.length; i++) {
-                int place = table.key[i];
-                statement.setObject(
-                        i + 1,
-                        wanted.stream()
-                                .map(each -> new String(each.row.texts()[place], UTF_8))
-                                .toArray(String[]::new));
-            }
-            for (ResultSet result = statement.executeQuery(); result.next(); count++) {
-                fill(wanted.get(result.getInt(1) - 1), result, places);
-            }
+        Object[] keys = new Object[table.key.length];
+        for (int i = 0; i < keys.length; i++) {
+            int place = table.key[i];
+            keys[i] = wanted.stream()
+                    .map(each -> new String(each.row.texts()[place], UTF_8))
+                    .toArray(String[]::new);
         }
+        sql.forEach(query(table, places), result -> fill(wanted.get(result.getInt(1) - 1), result, places), keys);
+        int count = (int) wanted.stream().filter(each -> each.isDone).count();
         rows = Math.min(ROWS_MAX, count < wanted.size() ? count : Math.max(rows, 2 * count));
     }
 

@@ -21,7 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.ReplicationSlotInfo;
@@ -35,7 +34,7 @@ public final class PostgresLog implements ChangeLog {
 
     // The fields of a position.
     private static final String SLOT = "slot";
-    private static final String OWNER = "owner";
+    static final String OWNER = "owner";
     private static final String TIMELINE = "timeline";
     private static final String PUBLICATION = "publication";
     private static final String LSN = "lsn";
@@ -45,6 +44,7 @@ public final class PostgresLog implements ChangeLog {
             Queries sql, Queries replication, Slot slot, Publication publication, int owner, String timeline) {}
 
     private final ConnectionConfig config;
+    private final Database database;
     private final String connector;
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
     private Map<String, ?> stored = Map.of();
@@ -55,20 +55,26 @@ public final class PostgresLog implements ChangeLog {
     private @Nullable SlotStream stream;
     private volatile @Nullable PGConnection creatingSlot;
     private long startLsn;
+    private boolean mayBePooled;
 
-    public PostgresLog(ConnectionConfig config, String connector) {
+    public PostgresLog(ConnectionConfig config, Database database, String connector) {
         this.config = config;
+        this.database = database;
         this.connector = connector;
     }
 
     @Override
     public void open(Map<String, ?> position) throws SQLException, NoLogException {
         stored = position;
-        Queries sql = connect(Map.of());
-        Requirements.checkServer(sql);
+        mayBePooled = database.call(handle -> Pooler.mayServe(handle.getConnection()));
+        requireRoom();
+        Queries plain = connect(Map.of());
+        Requirements.checkServer(plain);
+        Queries sql = plain.withLocalSettings();
         String first = Slot.firstName(sql, connector);
         planned = new Publication(sql, first);
         Requirements.checkLevel(sql);
+        requireRoom();
         Queries replication;
         List<String> system;
         try {
@@ -78,8 +84,11 @@ public final class PostgresLog implements ChangeLog {
         } catch (SQLException e) {
             throw Requirements.refusal(sql, e, config, !position.isEmpty());
         }
-        prepare(sql);
+        requireRoom();
         prepare(replication);
+        if (!mayBePooled) {
+            prepare(plain); // No transaction can lift the limit of an idle session.
+        }
         String name = storedSlot(position);
         int owner = position.get(OWNER) instanceof Number known
                 ? known.intValue()
@@ -97,8 +106,20 @@ public final class PostgresLog implements ChangeLog {
         return planned == null ? "" : planned.needs(tables);
     }
 
-    private static @Nullable String storedSlot(Map<String, ?> position) {
+    static @Nullable String storedSlot(Map<String, ?> position) {
         return position.get(SLOT) instanceof String name && Slot.isName(name) ? name : null;
+    }
+
+    private void requireRoom() throws SQLException, NoLogException {
+        try {
+            if (mayBePooled) {
+                Pooler.requireRoom(config, !stored.isEmpty());
+            }
+        } catch (NoLogException e) {
+            planned = null;
+            close(); // The task's next query needs a connection of the pool.
+            throw e;
+        }
     }
 
     private Queries connect(Map<String, String> properties) throws SQLException {
@@ -107,7 +128,7 @@ public final class PostgresLog implements ChangeLog {
         return new Queries(connection);
     }
 
-    /** A slot's snapshot is an idle transaction for the whole first load. */
+    /** Sets up a session that is not shared: a direct one, or one for replication. A slot's snapshot is an idle transaction for the whole first load. */
     private static void prepare(Queries sql) throws SQLException {
         sql.run("""
                 SELECT set_config(name, value, false) FROM (VALUES ('lock_timeout', '4s'), ('jit', 'off'), ('synchronous_commit', 'local'),
@@ -282,33 +303,6 @@ public final class PostgresLog implements ChangeLog {
             stream.confirm(lsn.longValue());
         }
         return session().slot().retainedBytes(session().owner());
-    }
-
-    /**
-     * Removes the slot and the publication, in place of {@link #open}.
-     *
-     * @throws ConnectException with the statements that do it by hand
-     */
-    public void release(Map<String, ?> position) {
-        String name = storedSlot(position);
-        try {
-            Queries sql = connect(Map.of());
-            name = name == null ? Slot.firstName(sql, connector) : name;
-            if (sql.holds(
-                    "? IN (SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication)",
-                    name)) {
-                prepare(sql);
-                var slot = new Slot(sql, name);
-                if (slot.claim(sql, position.get(OWNER) instanceof Number owner ? owner.intValue() : -1)) {
-                    slot.drop();
-                    new Publication(sql, name).drop();
-                }
-            }
-        } catch (SQLException e) {
-            throw new ConnectException("The mirror's replication slot may still keep the database's log ("
-                    + config.explain(e) + "); "
-                    + (name == null ? "look for it in pg_replication_slots" : "run: " + Slot.removal(name)));
-        }
     }
 
     /** Returns whether a statement has failed for a table, a column or a type that is no longer as it was. */

@@ -31,22 +31,28 @@ record Slot(Queries sql, String name) {
         return NAME.matcher(text).matches();
     }
 
+    /** Takes the name for a connection for replication, unless another mirror has it. */
+    boolean claim(Queries replication, int owner) throws SQLException {
+        if (!vacate(owner) || !replication.holds("pg_try_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode())) {
+            return false;
+        }
+        replication.run("SELECT pg_advisory_lock(?, ?)", OWNER_LOCKS, owner);
+        return true;
+    }
+
     /**
-     * Takes the name for a session, unless another mirror has it.
+     * Ends the mirror's own claim, and returns whether the name is free. Leaves no lock.
      *
      * @param owner tells an earlier session of the same mirror, whose end the server may notice late
      */
-    boolean claim(Queries session, int owner) throws SQLException {
+    boolean vacate(int owner) throws SQLException {
         boolean wasOwn = !sql.rows("""
                 SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND granted
                     AND classid = CAST(? AS oid) AND objid = CAST(? AS oid)""", OWNER_LOCKS, owner).isEmpty();
         if (wasOwn) {
-            session.run("SELECT pg_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode());
-        } else if (!session.holds("pg_try_advisory_lock(?, ?)", NAME_LOCKS, name.hashCode())) {
-            return false;
+            sql.run("SELECT pg_advisory_xact_lock(?, ?)", NAME_LOCKS, name.hashCode());
         }
-        session.run("SELECT pg_advisory_lock(?, ?)", OWNER_LOCKS, owner);
-        return true;
+        return sql.holds("pg_try_advisory_xact_lock(?, ?)", NAME_LOCKS, name.hashCode());
     }
 
     /** Returns null if the slot can send all changes behind a position; else the reason. */

@@ -1,0 +1,47 @@
+package dev.millrace.connector.jdbc.source.log.postgres;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.log.NoLogException;
+import java.net.SocketTimeoutException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.util.Map;
+import org.postgresql.PGConnection;
+
+/** Finds a pooler, such as PgBouncer, in whose pool a mirror would wait for its own connections. */
+final class Pooler {
+
+    private Pooler() {}
+
+    /** A pooler makes up the process id that it gives to a client. So do some proxies without a pool. */
+    static boolean mayServe(Connection connection) throws SQLException {
+        return connection.isWrapperFor(PGConnection.class)
+                && new Queries(connection)
+                        .holds(
+                                "pg_backend_pid() <> ?",
+                                connection.unwrap(PGConnection.class).getBackendPID());
+    }
+
+    /**
+     * Checks that one more connection gets an answer.
+     *
+     * @param hasWorked whether a full pool is likely to pass
+     */
+    static void requireRoom(ConnectionConfig config, boolean hasWorked) throws SQLException, NoLogException {
+        try (Connection probe = Database.open(config, Map.of("socketTimeout", "3"))) {
+            new Queries(probe).run("SELECT 1");
+        } catch (SQLException e) {
+            if (!(e.getCause() instanceof SocketTimeoutException)) {
+                throw e;
+            }
+            String reason =
+                    "the pooler has no free connection, and the log needs up to four; enlarge its pool, connect without it, or set mirror.log=false.";
+            if (hasWorked) {
+                throw new SQLTransientException(reason);
+            }
+            throw new NoLogException(reason);
+        }
+    }
+}
