@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.rows.connect.Mirror;
 import java.util.Collection;
@@ -14,13 +16,15 @@ public final class FormerConnector {
 
     private FormerConnector() {}
 
-    /** Releases a mirror's database first, since the offsets name its slot. */
-    public static void resetSource(ConnectWorker worker, String name, Map<String, String> config) {
-        if (Mirror.isEnabled(config)) {
-            MirrorRelease.release(worker, name, config).ifPresent(failure -> {
-                throw new ConnectException(failure);
-            });
-        }
+    /** Removes what a database keeps for a mirror, and returns a line for each thing that is dropped or kept. */
+public static List<String> releaseSource(ConnectWorker worker, String name, Map<String, String> config) {
+List<String> results = new ArrayList<>();
+MirrorRelease.release(worker, name, config, results::add).ifPresent(failure -> { throw new ConnectException(failure); });
+return results;
+}
+
+/** Follows {@link #releaseSource}, since the offsets name a mirror's slot. */
+public static void resetSource(ConnectWorker worker, String name, Map<String, String> config) {
         worker.worker().offsetRequests().reset(name, config);
     }
 

@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
  * Connect's API has no such method, so this one is found by reflection:
  *
  * <pre>
- * public void releaseSource(Map&lt;String, String&gt; settings, Map&lt;Map&lt;String, ?&gt;, Map&lt;String, ?&gt;&gt; offsets)
+ * public List&lt;String&gt; releaseSource(Map&lt;String, String&gt; settings, Map&lt;Map&lt;String, ?&gt;, Map&lt;String, ?&gt;&gt; offsets)
  * </pre>
  *
- * <p>An instance surrounds one write of configs. One thread.
+ * <p>It returns a line for each thing that it has dropped or kept. An instance surrounds one write of configs. One thread.
  */
 public final class MirrorRelease implements AutoCloseable {
 
@@ -76,18 +76,21 @@ public final class MirrorRelease implements AutoCloseable {
         for (ConnectorPlan former : leaving) {
             ConnectorPlan present = plan(former.name());
             if (leaves(former.config(), present == null ? null : present.config())) {
-                release(worker, former.name(), former.config())
-                        .map(worker.worker().secrets()::hide)
-                        .ifPresent(line -> {
-                            LOG.warn("A mirror's source is not released: connector={} error={}", former.name(), line);
-                            warnings.accept(Problem.warning(former.name(), line));
-                        });
+                tryRelease(worker, former.name(), former.config(), warnings);
             }
         }
         stopped.forEach(former -> worker.setTargetState(former.name(), former.target()));
     }
 
-    private @Nullable ConnectorPlan plan(String name) {
+    static void tryRelease(ConnectWorker worker, String name, Map<String, String> config, Consumer<Problem> warnings) {
+release(worker, name, config, line -> LOG.info("A mirror's source is released: connector={} result={}", name, line))
+.map(worker.worker().secrets()::hide).ifPresent(line -> {
+LOG.warn("A mirror's source is not released: connector={} error={}", name, line);
+warnings.accept(Problem.warning(name, line));
+});
+}
+
+private @Nullable ConnectorPlan plan(String name) {
         return worker.worker().storage().plan().image().connector(name);
     }
 
@@ -123,7 +126,8 @@ public final class MirrorRelease implements AutoCloseable {
     }
 
     /** Returns the line of a failure. */
-    static Optional<String> release(ConnectWorker worker, String name, Map<String, String> config) {
+    static Optional<String> release(ConnectWorker worker, String name, Map<String, String> config, Consumer<String> results) {
+if (!Mirror.isEnabled(config)) { return Optional.empty(); }
         RunningWorker running = worker.worker();
 
         try {
@@ -134,8 +138,8 @@ public final class MirrorRelease implements AutoCloseable {
             running.awaitTasksEnded(name);
             Map<?, ?> offsets = running.offsetRequests().lastOfSource(name, config);
             Map<String, String> settings =
-                    FormerSettings.renamed(plugin, running.secrets().resolve(config));
-            return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, settings, offsets));
+                    worker.settings().withInstallation(FormerSettings.renamed(plugin, running.secrets().resolve(config)), running.clusterId());
+            return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, results, settings, offsets));
         } catch (NoSuchMethodException e) {
             return Optional.empty(); // Its system keeps nothing for it.
         } catch (RuntimeException e) {
@@ -144,9 +148,9 @@ public final class MirrorRelease implements AutoCloseable {
         }
     }
 
-    private static Optional<String> invoke(Method method, Connector connector, Object... arguments) {
+    private static Optional<String> invoke(Method method, Connector connector, Consumer<String> results, Object... arguments) {
         try {
-            method.invoke(connector, arguments);
+            if (method.invoke(connector, arguments) instanceof List<?> lines) { lines.forEach(line -> results.accept(String.valueOf(line))); }
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of(reason(Objects.requireNonNullElse(e.getCause(), e)));

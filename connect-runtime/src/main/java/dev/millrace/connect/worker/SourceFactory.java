@@ -64,7 +64,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Builds and starts the task of a source or a mirror, on its own thread. */
 record SourceFactory(
-        WorkerConfig config,
+        WorkerConfig config, String clusterId,
         ConfiguredPlugins plugins,
         Clients clients,
         Admin admin,
@@ -188,7 +188,7 @@ record SourceFactory(
 
     private MirrorSource mirrorSource(
             Map<String, String> taskConfig, Clients.Owner owner, MirrorOffsets offsets, PluginMetrics ofTask) {
-        Map<String, String> comparing = new HashMap<>(taskConfig);
+        Map<String, String> comparing = config.withInstallation(taskConfig, clusterId);
         comparing.put(Mirror.COMPARISON, "true");
         return new MirrorSource(
                 () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(owner.config())),

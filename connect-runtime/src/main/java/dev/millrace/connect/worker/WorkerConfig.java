@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.worker.code.CodeCluster;
 import dev.millrace.connect.worker.code.CodePolicy;
@@ -64,6 +65,7 @@ public final class WorkerConfig {
                     "connect-cluster",
                     Importance.HIGH,
                     "Name of the group of workers.")
+.define(Mirror.RUN_FOLDER, ConfigDef.Type.STRING, "", Importance.LOW, "Set by `millrace run`: the data folder, after which its mirrors name their replication slots.")
             .define(
                     KEY_CONVERTER,
                     ConfigDef.Type.STRING,
@@ -319,6 +321,14 @@ public final class WorkerConfig {
     public String groupId() {
         return parsed.getString(GROUP_ID);
     }
+
+/** Returns a mirror's settings, with those that tell it from its namesakes in other installations. */
+Map<String, String> withInstallation(Map<String, String> mirror, String clusterId) {
+Map<String, String> all = new HashMap<>(mirror);
+all.put(Mirror.CLUSTER, clusterId + "/" + groupId());
+all.put(Mirror.RUN_FOLDER, parsed.getString(Mirror.RUN_FOLDER));
+return all;
+}
 
     RequestSettings requests() {
         return requests;

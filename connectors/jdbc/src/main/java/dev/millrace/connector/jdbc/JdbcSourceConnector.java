@@ -94,13 +94,11 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
         return new SourceConfig(translation.apply(settings)).toReadOnce(settings);
     }
 
-    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. */
-    public void releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
+public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         var config = new SourceConfig(translation.apply(settings));
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());
-        if (config.wantsLog() || !position.isEmpty()) {
-            ChangeLogs.release(config, position);
-        }
+        return config.wantsLog() || !position.isEmpty() ? ChangeLogs.release(config, position) : List.of();
     }
 
     /** Tells Millrace's worker the topics and schemas of the records before it starts a task. */

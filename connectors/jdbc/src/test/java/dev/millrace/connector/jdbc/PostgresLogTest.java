@@ -596,4 +596,72 @@ class PostgresLogTest extends LogFixture {
 
         assertThat(words(until("CANCEL"))).isEqualTo("READ CANCEL");
     }
+
+private List<String> slots() {
+return database.select("select slot_name from pg_replication_slots where database = current_database()").mapTo(String.class).list();
+}
+
+/** Stops the mirror, and continues with a new one of the same name. Returns the former. */
+private TestSource switchToNamesake(String... settings) {
+stop();
+TestSource former = source;
+source = new TestSource(url);
+source.settings.putAll(former.settings);
+source.set(settings);
+return former;
+}
+
+private static List<String> release(TestSource mirror) {
+return new JdbcSourceConnector().releaseSource(mirror.settings, mirror.offsets);
+}
+
+@Test
+void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
+source.set("mirror.cluster=a", "mirror.run.folder=/data");
+run();
+String ofRun = slot();
+TestSource local = switchToNamesake("mirror.cluster=b", "mirror.run.folder=");
+run();
+stop();
+assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + ofRun));
+
+assertThat(release(local)).startsWith("dropped the replication slot " + ofRun, "dropped the publication " + ofRun);
+assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
+sql("delete from t");
+assertThat(words(run())).isEqualTo("-1");
+}
+
+@Test
+void a_fresh_run_in_the_same_folder_leaves_no_slot_behind() {
+source.set("mirror.cluster=a", "mirror.run.folder=/data");
+run();
+switchToNamesake("mirror.cluster=b");
+run();
+
+assertThat(slots()).containsExactly(slot());
+}
+
+@Test
+void a_stored_slot_that_both_name_goes_on_for_the_deployment_that_has_read_it_last() {
+run();
+TestSource local = switchToNamesake().set("mirror.run.folder=/data");
+run();
+stop();
+
+assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
+sql("delete from t");
+source.set("mirror.cluster=b");
+assertThat(words(run())).isEqualTo("-1");
+}
+
+@Test
+void a_publication_that_another_user_has_prepared_serves_each_installation_and_stays() {
+run();
+String common = slot();
+switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(newRole("etl", "replication")));
+sql("select pg_drop_replication_slot('" + common + "')");
+
+assertThat(words(after("delete from t"))).isEqualTo("-1");
+assertThat(release(source)).containsExactly("dropped the replication slot " + slot(), "kept the publication " + common + ", which belongs to postgres");
+}
 }

@@ -50,8 +50,8 @@ final class PurgeReport {
                 remains.parts().stream()
                         .filter(isReset)
                         .map(part -> part
-                                + (Mirror.isEnabled(part.config())
-                                        ? " (with any replication slot and publication)"
+                                + (dryRun && Mirror.isEnabled(part.config())
+                                        ? " (with any replication slot and publication that it has made)"
                                         : ""))
                         .toList());
         deleted("state", "the local state of ", "application", ownership.applications, ownership.applications);

@@ -201,7 +201,7 @@ class PurgeTest {
                         "delete 9 topics: counts, numbers, routed, shop-errors, unused, 2 internal of sum, 2 internal of sum-2",
                         "delete 3 groups: connect-shop-out, sum, sum-2",
                         "delete 1 subject: the schemas of its topics",
-                        "delete the offsets of 2 sources: shop-in, shop-log (with any replication slot and publication)",
+                        "delete the offsets of 2 sources: shop-in, shop-log (with any replication slot and publication that it has made)",
                         "delete the local state of 2 applications: sum, sum-2");
         assertThat(names()).isEqualTo(deployed);
         assertThat(stateFolders()).isNotEmpty();
@@ -224,8 +224,9 @@ class PurgeTest {
         assertThat(apply(SHOP.replace("ID", "sum"))).doesNotContain("purge");
         awaitValues("counts", "1", "1", "1");
         awaitValues("routed", "1", "2", "3");
-        run(first, "delete", "shop");
-        assertThat(run(workers.second(), "delete", "shop", "--purge", "--yes")).contains("deleted 7 topics");
+        await().until(() -> !first.connectWorker().offsets("shop-log").offsets().isEmpty());
+run(first, "delete", "shop");
+        assertThat(run(workers.second(), "delete", "shop", "--purge", "--yes")).contains("deleted 7 topics", "shop-log: dropped the slot db://a/shop");
         assertThat(names()).isEqualTo(before);
     }
 

@@ -37,17 +37,19 @@ public final class SlotSource extends TestSource {
                 .define("retained", ConfigDef.Type.LONG, 0, ConfigDef.Importance.HIGH, "");
     }
 
-    public void releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+    public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         String url = settings.get("connection.url");
         if (url.contains("away")) {
             throw new ConnectException("the database is away: run DROP SLOT");
         }
         if (offsets.isEmpty()) {
-            return; // A repeated purge.
+            return List.of(); // A repeated purge.
         }
         assertThat(inUse).doesNotContain(settings.get("name"));
         assertThat(offsets).containsEntry(PARTITION, Map.of("slot", url));
-        released.add(url);
+        assertThat(settings.get(Mirror.CLUSTER)).isNotBlank();
+released.add(url);
+return List.of("dropped the slot " + url);
     }
 
     public static final class Reader extends BatchTask {

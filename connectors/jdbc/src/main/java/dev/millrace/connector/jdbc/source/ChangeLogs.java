@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.log.postgres.SlotOwner;
+import java.util.List;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
@@ -18,7 +20,7 @@ public final class ChangeLogs {
     /** Returns null for a database without one. */
     static @Nullable ChangeLog of(SourceConfig config, Session session) {
         if (config.connection.dialect() instanceof PostgresDialect) {
-            return new PostgresLog(config.connection, session.database(), config.name());
+            return new PostgresLog(config.connection, session.database(), owner(config));
         }
         return config.connection.dialect() instanceof MySqlDialect
                 ? new MySqlLog(config.connection, session, config.name())
@@ -26,14 +28,16 @@ public final class ChangeLogs {
     }
 
     /**
-     * Removes what a database keeps for a mirror.
+     * Removes what a database keeps for a mirror, and returns a line for each thing that is dropped or kept.
      *
      * @param position the offset of {@link Mirror#LOG}
      * @throws ConnectException with the statements that do it by hand
      */
-    public static void release(SourceConfig config, Map<String, ?> position) {
-        if (config.connection.dialect() instanceof PostgresDialect) {
-            SlotRelease.run(config.connection, config.name(), position);
-        }
+    public static List<String> release(SourceConfig config, Map<String, ?> position) {
+return config.connection.dialect() instanceof PostgresDialect ? SlotRelease.run(config.connection, owner(config), position) : List.of();
+}
+
+private static SlotOwner owner(SourceConfig config) {
+return SlotOwner.of(config.name(), config.originalsStrings());
     }
 }

@@ -37,7 +37,7 @@ public final class PostgresLog implements ChangeLog {
     static final String OWNER = "owner";
     private static final String TIMELINE = "timeline";
     private static final String PUBLICATION = "publication";
-    private static final String LSN = "lsn";
+    static final String LSN = "lsn";
     private static final String TAKEN = "taken";
 
     private record Session(
@@ -45,7 +45,7 @@ public final class PostgresLog implements ChangeLog {
 
     private final ConnectionConfig config;
     private final Database database;
-    private final String connector;
+    private final SlotOwner mirror;
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
     private Map<String, ?> stored = Map.of();
     private String publicationVersion = "";
@@ -57,10 +57,10 @@ public final class PostgresLog implements ChangeLog {
     private long startLsn;
     private boolean mayBePooled;
 
-    public PostgresLog(ConnectionConfig config, Database database, String connector) {
+    public PostgresLog(ConnectionConfig config, Database database, SlotOwner mirror) {
         this.config = config;
         this.database = database;
-        this.connector = connector;
+        this.mirror = mirror;
     }
 
     @Override
@@ -71,8 +71,7 @@ public final class PostgresLog implements ChangeLog {
         Queries plain = connect(Map.of());
         Requirements.checkServer(plain);
         Queries sql = plain.withLocalSettings();
-        String first = Slot.firstName(sql, connector);
-        planned = new Publication(sql, first);
+        String first = mirror.firstName(sql); planned = mirror.publication(sql, first);
         Requirements.checkLevel(sql);
         requireRoom();
         Queries replication;
@@ -89,16 +88,15 @@ public final class PostgresLog implements ChangeLog {
         if (!mayBePooled) {
             prepare(plain); // No transaction can lift the limit of an idle session.
         }
-        String name = storedSlot(position);
         int owner = position.get(OWNER) instanceof Number known
                 ? known.intValue()
                 : ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
-        Slot slot = new Slot(sql, name != null && name.startsWith(first) ? name : first);
+        Slot slot = new Slot(sql, mirror.slotName(sql, position));
         for (int number = 2; !slot.claim(replication, owner); number++) {
             slot = new Slot(sql, first + "_" + number);
         }
         session = new Session(
-                sql, replication, slot, new Publication(sql, slot.name()), owner, system.get(0) + "." + system.get(1));
+                sql, replication, slot, mirror.publication(sql, slot.name()), owner, system.get(0) + "." + system.get(1));
     }
 
     @Override
@@ -156,7 +154,7 @@ public final class PostgresLog implements ChangeLog {
         if (decoder != null
                 && !publicationVersion.equals(session().publication().version())) {
             throw new SQLTransientException(
-                    "the publication " + session().slot().name() + " was dropped or changed");
+                    "the publication " + session().publication().name + " was dropped or changed");
         }
     }
 
@@ -176,12 +174,13 @@ public final class PostgresLog implements ChangeLog {
                 || !(stored.get(TAKEN) instanceof Number taken)) {
             return "the database is another one, or a mirror of the same name has taken the replication slot";
         }
-        publicationVersion = open.publication().version();
+        Requirements.unreadSlots(open.sql(), mirror.prefix(), open.slot().name()).forEach(LOG::warn);
+publicationVersion = open.publication().version();
         decoder = new Decoder(open.sql(), open.publication(), lsn.longValue(), taken.longValue());
         String loss = open.slot().loss(lsn.longValue());
         return loss != null || publicationVersion.equals(stored.get(PUBLICATION))
                 ? loss
-                : "the publication " + open.slot().name() + " was dropped or changed";
+                : "the publication " + open.publication().name + " was dropped or changed";
     }
 
     @Override
@@ -194,7 +193,7 @@ public final class PostgresLog implements ChangeLog {
                     "the user may not publish tables; as their owner, with CREATE on the database, run: "
                             + open.publication().creation());
         }
-        Requirements.warnOfUnreadSlots(open.sql());
+        Requirements.unreadSlots(open.sql(), "millrace_.*", open.slot().name()).forEach(LOG::warn);
         Requirements.warnOfOpenTransactions(open.sql());
         open.replication().run("SET lock_timeout = 0");
         ReplicationSlotInfo slot;
@@ -231,7 +230,7 @@ public final class PostgresLog implements ChangeLog {
             if (stream == null) {
                 startLsn = decoder().lsn();
                 stream = SlotStream.start(
-                        session().replication().connection(), session().slot().name(), startLsn);
+                        session().replication().connection(), session().slot().name(), session().publication().name, startLsn);
             }
             return decoder().next(stream, waitMs);
         } catch (SQLException e) {

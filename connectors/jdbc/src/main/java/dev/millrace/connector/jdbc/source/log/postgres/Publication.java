@@ -81,7 +81,7 @@ final class Publication {
             String members) {}
 
     private final Queries sql;
-    private final String name;
+    final String name;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
@@ -229,10 +229,13 @@ final class Publication {
                 "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))", name);
     }
 
-    /** Leaves one that another user has made. */
-    void drop() throws SQLException {
-        if (isOwn()) {
-            sql.run("DROP PUBLICATION IF EXISTS " + name);
-        }
+    /** Returns the role that owns it; empty text if it does not exist. */
+String owner() throws SQLException { return sql.value("SELECT pg_get_userbyid(pubowner) FROM pg_publication WHERE pubname = ?", name); }
+
+/** Leaves one that another user has made. Returns whether it has dropped one. */
+boolean drop() throws SQLException {
+boolean isOwn = isOwn();
+if (isOwn) { sql.run("DROP PUBLICATION IF EXISTS " + name); }
+return isOwn;
     }
 }

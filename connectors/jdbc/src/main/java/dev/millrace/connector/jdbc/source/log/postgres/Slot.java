@@ -8,23 +8,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replication slot of a mirror. Its name follows from the connector's, so a mirror that starts again from nothing finds it. An
- * advisory lock marks it as taken, also while it is not streamed, and a namesake in another installation takes the next number.
+ * The replication slot of a mirror. An advisory lock marks it as taken, also while it is not streamed. A mirror that finds
+ * its name taken adds a number.
  */
 record Slot(Queries sql, String name) {
 
-    private static final int CONNECTOR_CHARS_MAX = 38;
+    
     private static final int NAME_LOCKS = 0x6d696c6c;
     private static final int OWNER_LOCKS = NAME_LOCKS + 1;
     private static final Pattern NAME = Pattern.compile("millrace_[a-z0-9_]+");
 
-    /** The slots of all databases share their names. */
-    static String firstName(Queries sql, String connector) throws SQLException {
-        String plain = connector.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
-        int hash = (connector + "/" + sql.value("SELECT current_database()")).hashCode();
-        return "millrace_" + plain.substring(0, Math.min(plain.length(), CONNECTOR_CHARS_MAX)) + "_"
-                + Integer.toHexString(hash);
-    }
+    
 
     /** An operator can write any offset, and a name becomes a part of statements. */
     static boolean isName(String text) {
@@ -81,12 +75,11 @@ record Slot(Queries sql, String name) {
 
     /** Returns the statements that remove a slot and its publication. */
     static String removal(String name) {
-        return "SELECT pg_drop_replication_slot('" + name + "'); DROP PUBLICATION " + name + ";";
+        return "SELECT pg_drop_replication_slot('" + name + "'); DROP PUBLICATION IF EXISTS " + name + ";";
     }
 
-    void drop() throws SQLException {
-        sql.run(
-                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()",
-                name);
+    /** Returns whether it has existed. */
+boolean drop() throws SQLException { return !sql.rows(
+                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()", name).isEmpty();
     }
 }

@@ -43,13 +43,13 @@ final class SlotStream {
         this.copy = copy;
     }
 
-    /** @param name of the slot and of its publication */
-    static SlotStream start(Connection connection, String name, long lsn) throws SQLException {
+    
+    static SlotStream start(Connection connection, String slot, String publication, long lsn) throws SQLException {
         var stream = new SlotStream(connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyDual("START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s')"
-                        .formatted(name, LogSequenceNumber.valueOf(lsn).asString(), name)));
+                        .formatted(slot, LogSequenceNumber.valueOf(lsn).asString(), publication)));
         Thread thread = new Thread(stream::receive, Thread.currentThread().getName() + "-slot");
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((failed, cause) -> stream.fail(new SQLException(cause.toString())));
