@@ -664,4 +664,41 @@ sql("select pg_drop_replication_slot('" + common + "')");
 assertThat(words(after("delete from t"))).isEqualTo("-1");
 assertThat(release(source)).containsExactly("dropped the replication slot " + slot(), "kept the publication " + common + ", which belongs to postgres");
 }
+
+/** Runs the statements of the last warning that has these words. */
+private void followAdvice(String words, String role) {
+List<String> lines = warnings.lines().stream().filter(line -> line.contains(words)).toList();
+assertThat(lines).isNotEmpty();
+sql("set role " + role, lines.get(lines.size() - 1).replaceFirst(".*run: ", ""), "reset role");
+}
+
+@Test
+void the_owner_of_the_tables_can_run_the_statements_that_publish_them() {
+String app = newRole("app", "");
+String etl = newRole("etl", "replication");
+sql("alter table t owner to " + app, "grant create on database %s to %s, %s".formatted(value("current_database()"), app, etl));
+source.set("connection.url=" + urlOf(etl));
+compare();
+followAdvice("as their owner", app);
+assertThat(words(after("delete from t"))).isEqualTo("-1");
+
+after("create table u (like t including all)", "alter table u owner to " + app, "grant select on u to " + etl);
+stop();
+followAdvice("as their owner", app);
+assertThat(words(after("insert into u values (7, 'a')"))).isEqualTo("7=a");
+}
+
+@Test
+void a_table_of_another_owner_than_the_publications_is_added_by_a_member_of_both_roles() {
+sql("create table u (like t including all)");
+String app = newRole("app", "");
+String etl = newRole("etl", "replication");
+sql("alter table t owner to " + app, "alter table u owner to " + etl, "grant create on database " + value("current_database()") + " to " + etl);
+source.set("connection.url=" + urlOf(etl));
+run();
+stop();
+
+followAdvice("a member of all the roles " + List.of(app, etl), newRole("admin", "in role " + app + ", " + etl));
+assertThat(words(after("delete from t"))).isEqualTo("-1");
+}
 }

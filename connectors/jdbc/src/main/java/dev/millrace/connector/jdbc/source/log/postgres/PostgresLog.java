@@ -190,8 +190,7 @@ publicationVersion = open.publication().version();
         publicationVersion = open.publication().version();
         if (publicationVersion.isEmpty()) {
             throw new NoLogException(
-                    "the user may not publish tables; as their owner, with CREATE on the database, run: "
-                            + open.publication().creation());
+                    "the user may not publish tables; " + open.publication().advice());
         }
         Requirements.unreadSlots(open.sql(), "millrace_.*", open.slot().name()).forEach(LOG::warn);
         Requirements.warnOfOpenTransactions(open.sql());

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
+import dev.millrace.rows.Printable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.SQLException;
@@ -61,7 +62,8 @@ final class Publication {
                     WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
-                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END,
+                pg_get_userbyid(c.relowner)
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
@@ -78,13 +80,14 @@ final class Publication {
             String obstacle,
             boolean isOwn,
             String key,
-            String members) {}
+            String members, String owner) {}
 
     private final Queries sql;
     final String name;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
+private String lastOwner = "";
 
     /** Whether a table was locked, as by VACUUM, when it should enter or leave. */
     private boolean isUnfinished;
@@ -110,10 +113,10 @@ final class Publication {
     }
 
     Map<TableName, TableVersion> lastVersions() {
-        String missing = isUnfinished
+        List<Table> unpublished = wanted(table -> !table.isPublished());
+String missing = isUnfinished
                 ? "locked for now"
-                : "not published; as their owner, run: ALTER PUBLICATION " + name + " ADD TABLE "
-                        + list(wanted(table -> !table.isPublished()));
+                : "not published; as " + entitled(unpublished) + ", run: ALTER PUBLICATION " + name + " ADD TABLE " + list(unpublished);
         Map<TableName, TableVersion> versions = new HashMap<>();
         tables.forEach((key, table) -> versions.put(
                 key,
@@ -124,7 +127,13 @@ final class Publication {
         return versions;
     }
 
-    /** Without a new transaction, the catalog is the same. */
+    /** Names the role that may publish tables: it needs the rights of their owners, and of the publication's. */
+private String entitled(List<Table> added) {
+List<String> owners = Stream.concat(added.stream().map(Table::owner), Stream.of(lastOwner)).filter(role -> !role.isEmpty()).distinct().sorted().toList();
+return owners.size() <= 1 ? "their owner" : "a superuser, or a member of all the roles " + Printable.line(owners.toString());
+}
+
+/** Without a new transaction, the catalog is the same. */
     private void read() throws SQLException {
         String present = sql.value("SELECT CAST(pg_current_snapshot() AS text)");
         if (!present.equals(snapshot)) {
@@ -139,7 +148,8 @@ final class Publication {
                                     row.get(6),
                                     !row.get(7).isEmpty(),
                                     row.get(8),
-                                    row.get(9))));
+                                    row.get(9), row.get(10))));
+lastOwner = owner();
             snapshot = present;
         }
     }
@@ -162,7 +172,9 @@ final class Publication {
     void select(Set<TableName> names) throws SQLException {
         selected = names;
         read();
-        if (version().isEmpty() && mayCreate()) {
+        // The tables' owner could not add them to an empty publication of this user.
+boolean ownsNone = wanted(Table::isOwn).isEmpty() && !wanted(table -> true).isEmpty();
+if (version().isEmpty() && mayCreate() && !ownsNone) {
             drop();
             sql.run("CREATE PUBLICATION " + name + OPTIONS);
             read();
@@ -204,10 +216,13 @@ final class Publication {
         return tables.stream().map(table -> "ONLY " + table.sql()).sorted().collect(Collectors.joining(", "));
     }
 
-    /** Returns the statement by which the owner of the selected tables makes it. */
-    String creation() {
+    /** Returns the {@link #creation}, with the role that may run it. */
+String advice() { return "as " + entitled(wanted(table -> true)) + ", with CREATE on the database, run: " + creation(); }
+
+/** Returns the statements that make it for the selected tables. */
+private String creation() {
         List<Table> all = wanted(table -> true);
-        return "CREATE PUBLICATION " + name + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
+        return (lastOwner.isEmpty() ? "" : "DROP PUBLICATION " + name + "; ") + "CREATE PUBLICATION " + name + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
     }
 
     /** Returns the {@link #creation} if the user can't do that; else empty text. */
@@ -221,7 +236,7 @@ final class Publication {
     }
 
     private boolean mayCreate() throws SQLException {
-        return sql.holds("has_database_privilege(current_database(), 'CREATE')");
+        return (lastOwner.isEmpty() || isOwn()) && sql.holds("has_database_privilege(current_database(), 'CREATE')");
     }
 
     private boolean isOwn() throws SQLException {
