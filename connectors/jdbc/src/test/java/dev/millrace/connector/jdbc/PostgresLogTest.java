@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -700,5 +701,36 @@ stop();
 
 followAdvice("a member of all the roles " + List.of(app, etl), newRole("admin", "in role " + app + ", " + etl));
 assertThat(words(after("delete from t"))).isEqualTo("-1");
+}
+
+@Test
+void a_load_that_has_outlasted_its_slot_is_repeated_while_the_log_goes_on() {
+sql("insert into t select generate_series(2, 4), 'a'");
+source.set("batch.max.rows=2").start();
+until("2=a");
+stop();
+sql("delete from t where id = 1", "alter system set max_slot_wal_keep_size = 0", "select pg_reload_conf()");
+try {
+Awaitility.await().until(() -> {
+sql("select pg_switch_wal()", "checkpoint");
+return value("wal_status from pg_replication_slots where database = current_database()").equals("lost");
+});
+} finally {
+sql("alter system reset max_slot_wal_keep_size", "select pg_reload_conf()");
+}
+
+assertThat(words(run())).isEqualTo("READ 2=a 3=a 4=a COMPARE_ASIDE");
+assertThat(warnings.lines()).anyMatch(line -> line.endsWith("(max_slot_wal_keep_size)."));
+assertThat(words(after("delete from t where id = 2"))).isEqualTo("-2");
+}
+
+@ParameterizedTest
+@ValueSource(strings = {
+"alter table t replica identity full; alter table t drop constraint t_pkey; update t set id = 2; alter table t add primary key (id)",
+"alter publication %s drop table t; alter table t set unlogged; update t set id = 2; alter table t set logged"})
+void a_migration_passes_after_the_statement_of_the_guide_and_its_table_is_followed_again(String migration) {
+run();
+assertThat(words(after(migration.formatted(slot())))).endsWith("2=a COMPARE_ASIDE");
+assertThat(words(after("delete from t"))).isEqualTo("-2");
 }
 }

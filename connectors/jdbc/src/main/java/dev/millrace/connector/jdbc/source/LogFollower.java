@@ -132,13 +132,16 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         String loss = stored.isEmpty() ? null : log.resume();
         if (loss != null) {
             requireComparisons("changes may be missing, because " + loss);
-            LOG.warn("All tables are read again, because {}. No change is lost.", loss);
+            LOG.warn("All tables are read again, because {}.", loss);
         }
         List<String> snapshot = List.of();
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
-            snapshot = log.begin();
+            // A load holds the log back, so the next one would lose it too. Muted tables are read while it goes on.
+boolean loadTookTooLong = loss != null && tables.all().stream().anyMatch(table -> table.state == State.UNLOADED) && log.hasExpired();
+State first = loadTookTooLong ? State.MUTED : State.UNLOADED;
+snapshot = log.begin();
             batches.store(LOAD, Map.of("again", !stored.isEmpty()));
-            tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, State.UNLOADED));
+            tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, first));
             batches.store(SETTINGS, settings);
         }
         readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));

@@ -123,7 +123,12 @@ public final class MySqlLog implements ChangeLog {
         }
     }
 
-    /** A server that was reset or restored uses its GTIDs again, so only its files can tell. */
+    @Override
+public boolean hasExpired() {
+return server().identity().equals(stored.get("server")) && server().size(new Position(server(), stored).read.file()) < 0;
+}
+
+/** A server that was reset or restored uses its GTIDs again, so only its files can tell. */
     private @Nullable String gapInFiles(Position position) throws SQLException {
         String file = position.read.file();
         long size = server().size(file);

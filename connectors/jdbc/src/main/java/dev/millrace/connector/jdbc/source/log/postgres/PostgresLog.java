@@ -184,6 +184,9 @@ publicationVersion = open.publication().version();
     }
 
     @Override
+public boolean hasExpired() throws SQLException { return !session().slot().invalidation().isEmpty(); }
+
+@Override
     public List<String> begin() throws SQLException, NoLogException {
         Session open = session();
         open.slot().drop();

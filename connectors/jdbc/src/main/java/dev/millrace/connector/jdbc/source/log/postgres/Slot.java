@@ -52,20 +52,29 @@ record Slot(Queries sql, String name) {
     /** Returns null if the slot can send all changes behind a position; else the reason. */
     @Nullable
     String loss(long lsn) throws SQLException {
-        List<String> found = sql.column("""
-                SELECT CASE WHEN wal_status = 'lost' OR restart_lsn IS NULL OR to_jsonb(s) ->> 'invalidation_reason' IS NOT NULL
-                        THEN 'was given up by the server (max_slot_wal_keep_size)'
-                    WHEN confirmed_flush_lsn - '0/0' > ? THEN 'was moved by another reader'
+        String invalidation = invalidation();
+if (!invalidation.isEmpty()) { return "the replication slot " + name + " was given up by the server (" + invalidation + ")"; }
+List<String> found = sql.column("""
+                SELECT CASE WHEN confirmed_flush_lsn - '0/0' > ? THEN 'was moved by another reader'
                     WHEN pg_current_wal_lsn() - '0/0' < ? THEN 'is on a server that was restored' END
-                FROM pg_replication_slots s WHERE slot_name = ? AND database = current_database()""", lsn, lsn, name);
+                FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()""", lsn, lsn, name);
         String reason = found.isEmpty() ? "is gone" : found.get(0);
         return reason.isEmpty() ? null : "the replication slot " + name + " " + reason;
     }
 
-    /** @throws SQLTransientException when the slot has gone, or its session */
+    /** Returns the setting or cause for which the server has given the slot up; else empty text. Before version 17, there is one cause. */
+    String invalidation() throws SQLException {
+        return sql.value("""
+                SELECT CASE COALESCE(cause, 'wal_removed') WHEN 'wal_removed' THEN 'max_slot_wal_keep_size'
+                    WHEN 'idle_timeout' THEN 'idle_replication_slot_timeout' ELSE cause END
+                FROM pg_replication_slots s, jsonb_extract_path_text(to_jsonb(s), 'invalidation_reason') cause
+                WHERE slot_name = ? AND (wal_status = 'lost' OR restart_lsn IS NULL OR cause IS NOT NULL)""", name);
+    }
+
+/** @throws SQLTransientException when the slot has gone, or its session */
     long retainedBytes(int owner) throws SQLException {
         String bytes = sql.value("""
-                SELECT GREATEST(0, pg_current_wal_lsn() - restart_lsn) FROM pg_replication_slots WHERE slot_name = ? AND restart_lsn IS NOT NULL
+                SELECT GREATEST(0, pg_current_wal_lsn() - restart_lsn) FROM pg_replication_slots WHERE slot_name = ? AND restart_lsn IS NOT NULL AND wal_status <> 'lost'
                     AND EXISTS (SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND classid = CAST(? AS oid) AND objid = CAST(? AS oid))""", name, OWNER_LOCKS, owner);
         if (bytes.isEmpty()) {
             throw new SQLTransientException("the connection to the replication slot " + name + " has ended");
