@@ -56,8 +56,8 @@ record ConnectorControl(ConnectWorker connect) {
     }
 
     String resetOffsets(String name) {
-// Only the offsets may know the name of a mirror's slot.
-MirrorRelease.tryRelease(connect, name, stopped(name).config(), logged -> {});
+        // Only the offsets may know the name of a mirror's slot.
+        MirrorRelease.tryRelease(connect, name, stopped(name).config(), logged -> {});
         return connect.worker().offsetRequests().reset(name, stopped(name).config());
     }
 

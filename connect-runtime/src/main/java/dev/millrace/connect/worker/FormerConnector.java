@@ -1,11 +1,10 @@
 package dev.millrace.connect.worker;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.millrace.connect.worker.storage.Futures;
-import dev.millrace.rows.connect.Mirror;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -17,14 +16,16 @@ public final class FormerConnector {
     private FormerConnector() {}
 
     /** Removes what a database keeps for a mirror, and returns a line for each thing that is dropped or kept. */
-public static List<String> releaseSource(ConnectWorker worker, String name, Map<String, String> config) {
-List<String> results = new ArrayList<>();
-MirrorRelease.release(worker, name, config, results::add).ifPresent(failure -> { throw new ConnectException(failure); });
-return results;
-}
+    public static List<String> releaseSource(ConnectWorker worker, String name, Map<String, String> config) {
+        List<String> results = new ArrayList<>();
+        MirrorRelease.release(worker, name, config, results::add).ifPresent(failure -> {
+            throw new ConnectException(failure);
+        });
+        return results;
+    }
 
-/** Follows {@link #releaseSource}, since the offsets name a mirror's slot. */
-public static void resetSource(ConnectWorker worker, String name, Map<String, String> config) {
+    /** Follows {@link #releaseSource}, since the offsets name a mirror's slot. */
+    public static void resetSource(ConnectWorker worker, String name, Map<String, String> config) {
         worker.worker().offsetRequests().reset(name, config);
     }
 

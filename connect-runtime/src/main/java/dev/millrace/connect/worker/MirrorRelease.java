@@ -83,14 +83,19 @@ public final class MirrorRelease implements AutoCloseable {
     }
 
     static void tryRelease(ConnectWorker worker, String name, Map<String, String> config, Consumer<Problem> warnings) {
-release(worker, name, config, line -> LOG.info("A mirror's source is released: connector={} result={}", name, line))
-.map(worker.worker().secrets()::hide).ifPresent(line -> {
-LOG.warn("A mirror's source is not released: connector={} error={}", name, line);
-warnings.accept(Problem.warning(name, line));
-});
-}
+        release(
+                        worker,
+                        name,
+                        config,
+                        line -> LOG.info("A mirror's source is released: connector={} result={}", name, line))
+                .map(worker.worker().secrets()::hide)
+                .ifPresent(line -> {
+                    LOG.warn("A mirror's source is not released: connector={} error={}", name, line);
+                    warnings.accept(Problem.warning(name, line));
+                });
+    }
 
-private @Nullable ConnectorPlan plan(String name) {
+    private @Nullable ConnectorPlan plan(String name) {
         return worker.worker().storage().plan().image().connector(name);
     }
 
@@ -126,8 +131,11 @@ private @Nullable ConnectorPlan plan(String name) {
     }
 
     /** Returns the line of a failure. */
-    static Optional<String> release(ConnectWorker worker, String name, Map<String, String> config, Consumer<String> results) {
-if (!Mirror.isEnabled(config)) { return Optional.empty(); }
+    static Optional<String> release(
+            ConnectWorker worker, String name, Map<String, String> config, Consumer<String> results) {
+        if (!Mirror.isEnabled(config)) {
+            return Optional.empty();
+        }
         RunningWorker running = worker.worker();
 
         try {
@@ -137,8 +145,9 @@ if (!Mirror.isEnabled(config)) { return Optional.empty(); }
             Method method = connector.getClass().getMethod(METHOD, Map.class, Map.class);
             running.awaitTasksEnded(name);
             Map<?, ?> offsets = running.offsetRequests().lastOfSource(name, config);
-            Map<String, String> settings =
-                    worker.settings().withInstallation(FormerSettings.renamed(plugin, running.secrets().resolve(config)), running.clusterId());
+            Map<String, String> settings = worker.settings()
+                    .withInstallation(
+                            FormerSettings.renamed(plugin, running.secrets().resolve(config)), running.clusterId());
             return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, results, settings, offsets));
         } catch (NoSuchMethodException e) {
             return Optional.empty(); // Its system keeps nothing for it.
@@ -148,9 +157,12 @@ if (!Mirror.isEnabled(config)) { return Optional.empty(); }
         }
     }
 
-    private static Optional<String> invoke(Method method, Connector connector, Consumer<String> results, Object... arguments) {
+    private static Optional<String> invoke(
+            Method method, Connector connector, Consumer<String> results, Object... arguments) {
         try {
-            if (method.invoke(connector, arguments) instanceof List<?> lines) { lines.forEach(line -> results.accept(String.valueOf(line))); }
+            if (method.invoke(connector, arguments) instanceof List<?> lines) {
+                lines.forEach(line -> results.accept(String.valueOf(line)));
+            }
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of(reason(Objects.requireNonNullElse(e.getCause(), e)));

@@ -129,8 +129,8 @@ public final class RunningWorker implements AutoCloseable {
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         this.jobState = new JobState(config.jobs(), this::restingJobs, clock);
         var jobs = new JobFactory(config, clients, jobState, digests -> code().resolve(digests), startOrder(), admin);
-        TaskFactory parts =
-                new TaskFactory(config, clusterId, plugins, leases, clients, admin, storage, committer, metrics, jobs, clock);
+        TaskFactory parts = new TaskFactory(
+                config, clusterId, plugins, leases, clients, admin, storage, committer, metrics, jobs, clock);
         this.group = config.group().enabled()
                 ? new GroupMember(
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)

@@ -64,7 +64,8 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Builds and starts the task of a source or a mirror, on its own thread. */
 record SourceFactory(
-        WorkerConfig config, String clusterId,
+        WorkerConfig config,
+        String clusterId,
         ConfiguredPlugins plugins,
         Clients clients,
         Admin admin,

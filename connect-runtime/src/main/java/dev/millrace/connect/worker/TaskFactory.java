@@ -36,7 +36,8 @@ final class TaskFactory implements TaskThread.Parts {
     private final JobFactory jobs;
 
     TaskFactory(
-            WorkerConfig config, String clusterId,
+            WorkerConfig config,
+            String clusterId,
             ConfiguredPlugins plugins,
             ConfigLeases leases,
             Clients clients,
@@ -51,7 +52,8 @@ final class TaskFactory implements TaskThread.Parts {
         this.clients = clients;
         this.admin = admin;
         var services = new TaskServices(config, clients, admin, storage, metrics, clock);
-        this.sources = new SourceFactory(config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services);
+        this.sources = new SourceFactory(
+                config, clusterId, plugins, clients, admin, storage, committer, metrics, clock, services);
         this.sinks = new SinkFactory(config, plugins, clients, admin, services);
         this.jobs = jobs;
     }

@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.connect.plan.RestartPolicy;
 import dev.millrace.connect.worker.code.CodeCluster;
 import dev.millrace.connect.worker.code.CodePolicy;
@@ -8,6 +7,7 @@ import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobClients;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -65,7 +65,12 @@ public final class WorkerConfig {
                     "connect-cluster",
                     Importance.HIGH,
                     "Name of the group of workers.")
-.define(Mirror.RUN_FOLDER, ConfigDef.Type.STRING, "", Importance.LOW, "Set by `millrace run`: the data folder, after which its mirrors name their replication slots.")
+            .define(
+                    Mirror.RUN_FOLDER,
+                    ConfigDef.Type.STRING,
+                    "",
+                    Importance.LOW,
+                    "Set by `millrace run`: the data folder, after which its mirrors name their replication slots.")
             .define(
                     KEY_CONVERTER,
                     ConfigDef.Type.STRING,
@@ -322,13 +327,13 @@ public final class WorkerConfig {
         return parsed.getString(GROUP_ID);
     }
 
-/** Returns a mirror's settings, with those that tell it from its namesakes in other installations. */
-Map<String, String> withInstallation(Map<String, String> mirror, String clusterId) {
-Map<String, String> all = new HashMap<>(mirror);
-all.put(Mirror.CLUSTER, clusterId + "/" + groupId());
-all.put(Mirror.RUN_FOLDER, parsed.getString(Mirror.RUN_FOLDER));
-return all;
-}
+    /** Returns a mirror's settings, with those that tell it from its namesakes in other installations. */
+    Map<String, String> withInstallation(Map<String, String> mirror, String clusterId) {
+        Map<String, String> all = new HashMap<>(mirror);
+        all.put(Mirror.CLUSTER, clusterId + "/" + groupId());
+        all.put(Mirror.RUN_FOLDER, parsed.getString(Mirror.RUN_FOLDER));
+        return all;
+    }
 
     RequestSettings requests() {
         return requests;

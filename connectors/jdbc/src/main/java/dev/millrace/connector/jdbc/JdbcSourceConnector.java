@@ -95,7 +95,7 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
     }
 
     /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
-public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+    public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         var config = new SourceConfig(translation.apply(settings));
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());
         return config.wantsLog() || !position.isEmpty() ? ChangeLogs.release(config, position) : List.of();

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc;
 
-import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.awaitility.Awaitility;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
@@ -598,139 +598,154 @@ class PostgresLogTest extends LogFixture {
         assertThat(words(until("CANCEL"))).isEqualTo("READ CANCEL");
     }
 
-private List<String> slots() {
-return database.select("select slot_name from pg_replication_slots where database = current_database()").mapTo(String.class).list();
-}
+    private List<String> slots() {
+        return database.select("select slot_name from pg_replication_slots where database = current_database()")
+                .mapTo(String.class)
+                .list();
+    }
 
-/** Stops the mirror, and continues with a new one of the same name. Returns the former. */
-private TestSource switchToNamesake(String... settings) {
-stop();
-TestSource former = source;
-source = new TestSource(url);
-source.settings.putAll(former.settings);
-source.set(settings);
-return former;
-}
+    /** Stops the mirror, and continues with a new one of the same name. Returns the former. */
+    private TestSource switchToNamesake(String... settings) {
+        stop();
+        TestSource former = source;
+        source = new TestSource(url);
+        source.settings.putAll(former.settings);
+        source.set(settings);
+        return former;
+    }
 
-private static List<String> release(TestSource mirror) {
-return new JdbcSourceConnector().releaseSource(mirror.settings, mirror.offsets);
-}
+    private static List<String> release(TestSource mirror) {
+        return new JdbcSourceConnector().releaseSource(mirror.settings, mirror.offsets);
+    }
 
-@Test
-void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
-source.set("mirror.cluster=a", "mirror.run.folder=/data");
-run();
-String ofRun = slot();
-TestSource local = switchToNamesake("mirror.cluster=b", "mirror.run.folder=");
-run();
-stop();
-assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + ofRun));
+    @Test
+    void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
+        source.set("mirror.cluster=a", "mirror.run.folder=/data");
+        run();
+        String ofRun = slot();
+        TestSource local = switchToNamesake("mirror.cluster=b", "mirror.run.folder=");
+        run();
+        stop();
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + ofRun));
 
-assertThat(release(local)).startsWith("dropped the replication slot " + ofRun, "dropped the publication " + ofRun);
-assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
-sql("delete from t");
-assertThat(words(run())).isEqualTo("-1");
-}
+        assertThat(release(local))
+                .startsWith("dropped the replication slot " + ofRun, "dropped the publication " + ofRun);
+        assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
+        sql("delete from t");
+        assertThat(words(run())).isEqualTo("-1");
+    }
 
-@Test
-void a_fresh_run_in_the_same_folder_leaves_no_slot_behind() {
-source.set("mirror.cluster=a", "mirror.run.folder=/data");
-run();
-switchToNamesake("mirror.cluster=b");
-run();
+    @Test
+    void a_fresh_run_in_the_same_folder_leaves_no_slot_behind() {
+        source.set("mirror.cluster=a", "mirror.run.folder=/data");
+        run();
+        switchToNamesake("mirror.cluster=b");
+        run();
 
-assertThat(slots()).containsExactly(slot());
-}
+        assertThat(slots()).containsExactly(slot());
+    }
 
-@Test
-void a_stored_slot_that_both_name_goes_on_for_the_deployment_that_has_read_it_last() {
-run();
-TestSource local = switchToNamesake().set("mirror.run.folder=/data");
-run();
-stop();
+    @Test
+    void a_stored_slot_that_both_name_goes_on_for_the_deployment_that_has_read_it_last() {
+        run();
+        TestSource local = switchToNamesake().set("mirror.run.folder=/data");
+        run();
+        stop();
 
-assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
-sql("delete from t");
-source.set("mirror.cluster=b");
-assertThat(words(run())).isEqualTo("-1");
-}
+        assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
+        sql("delete from t");
+        source.set("mirror.cluster=b");
+        assertThat(words(run())).isEqualTo("-1");
+    }
 
-@Test
-void a_publication_that_another_user_has_prepared_serves_each_installation_and_stays() {
-run();
-String common = slot();
-switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(newRole("etl", "replication")));
-sql("select pg_drop_replication_slot('" + common + "')");
+    @Test
+    void a_publication_that_another_user_has_prepared_serves_each_installation_and_stays() {
+        run();
+        String common = slot();
+        switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(newRole("etl", "replication")));
+        sql("select pg_drop_replication_slot('" + common + "')");
 
-assertThat(words(after("delete from t"))).isEqualTo("-1");
-assertThat(release(source)).containsExactly("dropped the replication slot " + slot(), "kept the publication " + common + ", which belongs to postgres");
-}
+        assertThat(words(after("delete from t"))).isEqualTo("-1");
+        assertThat(release(source))
+                .containsExactly(
+                        "dropped the replication slot " + slot(),
+                        "kept the publication " + common + ", which belongs to postgres");
+    }
 
-/** Runs the statements of the last warning that has these words. */
-private void followAdvice(String words, String role) {
-List<String> lines = warnings.lines().stream().filter(line -> line.contains(words)).toList();
-assertThat(lines).isNotEmpty();
-sql("set role " + role, lines.get(lines.size() - 1).replaceFirst(".*run: ", ""), "reset role");
-}
+    /** Runs the statements of the last warning that has these words. */
+    private void followAdvice(String words, String role) {
+        List<String> lines =
+                warnings.lines().stream().filter(line -> line.contains(words)).toList();
+        assertThat(lines).isNotEmpty();
+        sql("set role " + role, lines.get(lines.size() - 1).replaceFirst(".*run: ", ""), "reset role");
+    }
 
-@Test
-void the_owner_of_the_tables_can_run_the_statements_that_publish_them() {
-String app = newRole("app", "");
-String etl = newRole("etl", "replication");
-sql("alter table t owner to " + app, "grant create on database %s to %s, %s".formatted(value("current_database()"), app, etl));
-source.set("connection.url=" + urlOf(etl));
-compare();
-followAdvice("as their owner", app);
-assertThat(words(after("delete from t"))).isEqualTo("-1");
+    @Test
+    void the_owner_of_the_tables_can_run_the_statements_that_publish_them() {
+        String app = newRole("app", "");
+        String etl = newRole("etl", "replication");
+        sql(
+                "alter table t owner to " + app,
+                "grant create on database %s to %s, %s".formatted(value("current_database()"), app, etl));
+        source.set("connection.url=" + urlOf(etl));
+        compare();
+        followAdvice("as their owner", app);
+        assertThat(words(after("delete from t"))).isEqualTo("-1");
 
-after("create table u (like t including all)", "alter table u owner to " + app, "grant select on u to " + etl);
-stop();
-followAdvice("as their owner", app);
-assertThat(words(after("insert into u values (7, 'a')"))).isEqualTo("7=a");
-}
+        after("create table u (like t including all)", "alter table u owner to " + app, "grant select on u to " + etl);
+        stop();
+        followAdvice("as their owner", app);
+        assertThat(words(after("insert into u values (7, 'a')"))).isEqualTo("7=a");
+    }
 
-@Test
-void a_table_of_another_owner_than_the_publications_is_added_by_a_member_of_both_roles() {
-sql("create table u (like t including all)");
-String app = newRole("app", "");
-String etl = newRole("etl", "replication");
-sql("alter table t owner to " + app, "alter table u owner to " + etl, "grant create on database " + value("current_database()") + " to " + etl);
-source.set("connection.url=" + urlOf(etl));
-run();
-stop();
+    @Test
+    void a_table_of_another_owner_than_the_publications_is_added_by_a_member_of_both_roles() {
+        sql("create table u (like t including all)");
+        String app = newRole("app", "");
+        String etl = newRole("etl", "replication");
+        sql(
+                "alter table t owner to " + app,
+                "alter table u owner to " + etl,
+                "grant create on database " + value("current_database()") + " to " + etl);
+        source.set("connection.url=" + urlOf(etl));
+        run();
+        stop();
 
-followAdvice("a member of all the roles " + List.of(app, etl), newRole("admin", "in role " + app + ", " + etl));
-assertThat(words(after("delete from t"))).isEqualTo("-1");
-}
+        followAdvice("a member of all the roles " + List.of(app, etl), newRole("admin", "in role " + app + ", " + etl));
+        assertThat(words(after("delete from t"))).isEqualTo("-1");
+    }
 
-@Test
-void a_load_that_has_outlasted_its_slot_is_repeated_while_the_log_goes_on() {
-sql("insert into t select generate_series(2, 4), 'a'");
-source.set("batch.max.rows=2").start();
-until("2=a");
-stop();
-sql("delete from t where id = 1", "alter system set max_slot_wal_keep_size = 0", "select pg_reload_conf()");
-try {
-Awaitility.await().until(() -> {
-sql("select pg_switch_wal()", "checkpoint");
-return value("wal_status from pg_replication_slots where database = current_database()").equals("lost");
-});
-} finally {
-sql("alter system reset max_slot_wal_keep_size", "select pg_reload_conf()");
-}
+    @Test
+    void a_load_that_has_outlasted_its_slot_is_repeated_while_the_log_goes_on() {
+        sql("insert into t select generate_series(2, 4), 'a'");
+        source.set("batch.max.rows=2").start();
+        until("2=a");
+        stop();
+        sql("delete from t where id = 1", "alter system set max_slot_wal_keep_size = 0", "select pg_reload_conf()");
+        try {
+            Awaitility.await().until(() -> {
+                sql("select pg_switch_wal()", "checkpoint");
+                return value("wal_status from pg_replication_slots where database = current_database()")
+                        .equals("lost");
+            });
+        } finally {
+            sql("alter system reset max_slot_wal_keep_size", "select pg_reload_conf()");
+        }
 
-assertThat(words(run())).isEqualTo("READ 2=a 3=a 4=a COMPARE_ASIDE");
-assertThat(warnings.lines()).anyMatch(line -> line.endsWith("(max_slot_wal_keep_size)."));
-assertThat(words(after("delete from t where id = 2"))).isEqualTo("-2");
-}
+        assertThat(words(run())).isEqualTo("READ 2=a 3=a 4=a COMPARE_ASIDE");
+        assertThat(warnings.lines()).anyMatch(line -> line.endsWith("(max_slot_wal_keep_size)."));
+        assertThat(words(after("delete from t where id = 2"))).isEqualTo("-2");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {
-"alter table t replica identity full; alter table t drop constraint t_pkey; update t set id = 2; alter table t add primary key (id)",
-"alter publication %s drop table t; alter table t set unlogged; update t set id = 2; alter table t set logged"})
-void a_migration_passes_after_the_statement_of_the_guide_and_its_table_is_followed_again(String migration) {
-run();
-assertThat(words(after(migration.formatted(slot())))).endsWith("2=a COMPARE_ASIDE");
-assertThat(words(after("delete from t"))).isEqualTo("-2");
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "alter table t replica identity full; alter table t drop constraint t_pkey; update t set id = 2; alter table t add primary key (id)",
+                "alter publication %s drop table t; alter table t set unlogged; update t set id = 2; alter table t set logged"
+            })
+    void a_migration_passes_after_the_statement_of_the_guide_and_its_table_is_followed_again(String migration) {
+        run();
+        assertThat(words(after(migration.formatted(slot())))).endsWith("2=a COMPARE_ASIDE");
+        assertThat(words(after("delete from t"))).isEqualTo("-2");
+    }
 }

@@ -111,16 +111,21 @@ public final class Purge implements Operation {
             remains.parts().forEach(part -> worker.worker().awaitTasksEnded(part.connector()));
             remains.names(part -> part.exists() && part.isSource())
                     .forEach(name -> attempt(name, () -> FormerConnector.fenceSource(worker, name)));
-}
+        }
 
-private void release(Remains.Part source) {
-FormerConnector.releaseSource(worker, source.connector(), source.config()).stream().map(line -> source + ": " + line).filter(line -> !notes.contains(line)).forEach(notes::add);
-}
+        private void release(Remains.Part source) {
+            FormerConnector.releaseSource(worker, source.connector(), source.config()).stream()
+                    .map(line -> source + ": " + line)
+                    .filter(line -> !notes.contains(line))
+                    .forEach(notes::add);
+        }
 
         /** Releases the mirrors first, since the rollout would not report what it drops. Its warnings about slots are then known. */
         private void delete(List<String> present) throws InterruptedException {
             context.progress("deleting " + Plural.of(present.size(), "part"));
-remains.parts().stream().filter(part -> part.exists() && part.isSource()).forEach(part -> attempt(part.connector(), () -> release(part)));
+            remains.parts().stream()
+                    .filter(part -> part.exists() && part.isSource())
+                    .forEach(part -> attempt(part.connector(), () -> release(part)));
             for (Problem problem : new Deployments(worker, InstantSource.system())
                     .delete(present, List.of(), false)
                     .problems()) {
@@ -134,9 +139,10 @@ remains.parts().stream().filter(part -> part.exists() && part.isSource()).forEac
             for (Remains.Part part : remains.parts()) {
                 if (part.isSource()) {
                     step("deleting the offsets of " + part);
-                    attempt(
-                            part.connector(),
-                            () -> { release(part); FormerConnector.resetSource(worker, part.connector(), part.config()); });
+                    attempt(part.connector(), () -> {
+                        release(part);
+                        FormerConnector.resetSource(worker, part.connector(), part.config());
+                    });
                 }
             }
         }

@@ -1,10 +1,10 @@
 package dev.millrace.cli.run;
 
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Path;
@@ -117,8 +117,10 @@ final class RunServerConfig {
     static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
         Map<String, String> settings = ofProcess(options, data);
         if (options.cluster() == null) {
-            settings.put(ServerConfig.CONNECT_PREFIX + Mirror.RUN_FOLDER, data.toAbsolutePath().normalize().toString());
-settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
+            settings.put(
+                    ServerConfig.CONNECT_PREFIX + Mirror.RUN_FOLDER,
+                    data.toAbsolutePath().normalize().toString());
+            settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
             settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             if (hasFewPartitions(part)) {

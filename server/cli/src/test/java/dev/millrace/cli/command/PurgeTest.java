@@ -225,8 +225,9 @@ class PurgeTest {
         awaitValues("counts", "1", "1", "1");
         awaitValues("routed", "1", "2", "3");
         await().until(() -> !first.connectWorker().offsets("shop-log").offsets().isEmpty());
-run(first, "delete", "shop");
-        assertThat(run(workers.second(), "delete", "shop", "--purge", "--yes")).contains("deleted 7 topics", "shop-log: dropped the slot db://a/shop");
+        run(first, "delete", "shop");
+        assertThat(run(workers.second(), "delete", "shop", "--purge", "--yes"))
+                .contains("deleted 7 topics", "shop-log: dropped the slot db://a/shop");
         assertThat(names()).isEqualTo(before);
     }
 

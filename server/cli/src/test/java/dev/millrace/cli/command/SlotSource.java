@@ -48,8 +48,8 @@ public final class SlotSource extends TestSource {
         assertThat(inUse).doesNotContain(settings.get("name"));
         assertThat(offsets).containsEntry(PARTITION, Map.of("slot", url));
         assertThat(settings.get(Mirror.CLUSTER)).isNotBlank();
-released.add(url);
-return List.of("dropped the slot " + url);
+        released.add(url);
+        return List.of("dropped the slot " + url);
     }
 
     public static final class Reader extends BatchTask {

@@ -1,14 +1,14 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.source.log.postgres.SlotOwner;
-import java.util.List;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
+import dev.millrace.connector.jdbc.source.log.postgres.SlotOwner;
 import dev.millrace.connector.jdbc.source.log.postgres.SlotRelease;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +34,12 @@ public final class ChangeLogs {
      * @throws ConnectException with the statements that do it by hand
      */
     public static List<String> release(SourceConfig config, Map<String, ?> position) {
-return config.connection.dialect() instanceof PostgresDialect ? SlotRelease.run(config.connection, owner(config), position) : List.of();
-}
+        return config.connection.dialect() instanceof PostgresDialect
+                ? SlotRelease.run(config.connection, owner(config), position)
+                : List.of();
+    }
 
-private static SlotOwner owner(SourceConfig config) {
-return SlotOwner.of(config.name(), config.originalsStrings());
+    private static SlotOwner owner(SourceConfig config) {
+        return SlotOwner.of(config.name(), config.originalsStrings());
     }
 }

@@ -137,9 +137,11 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         List<String> snapshot = List.of();
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
             // A load holds the log back, so the next one would lose it too. Muted tables are read while it goes on.
-boolean loadTookTooLong = loss != null && tables.all().stream().anyMatch(table -> table.state == State.UNLOADED) && log.hasExpired();
-State first = loadTookTooLong ? State.MUTED : State.UNLOADED;
-snapshot = log.begin();
+            boolean loadTookTooLong = loss != null
+                    && tables.all().stream().anyMatch(table -> table.state == State.UNLOADED)
+                    && log.hasExpired();
+            State first = loadTookTooLong ? State.MUTED : State.UNLOADED;
+            snapshot = log.begin();
             batches.store(LOAD, Map.of("again", !stored.isEmpty()));
             tables.all().stream().filter(MirroredTable::isLogged).forEach(table -> tables.move(table, first));
             batches.store(SETTINGS, settings);

@@ -37,8 +37,8 @@ public interface ChangeLog extends AutoCloseable {
     @Nullable
     String resume() throws SQLException;
 
-/** Returns whether {@link #resume} has failed because the server does not keep its log for so long. */
-boolean hasExpired() throws SQLException;
+    /** Returns whether {@link #resume} has failed because the server does not keep its log for so long. */
+    boolean hasExpired() throws SQLException;
 
     /**
      * Goes to the end of the log. Each later query sees all changes before that position.

@@ -124,11 +124,12 @@ public final class MySqlLog implements ChangeLog {
     }
 
     @Override
-public boolean hasExpired() {
-return server().identity().equals(stored.get("server")) && server().size(new Position(server(), stored).read.file()) < 0;
-}
+    public boolean hasExpired() {
+        return server().identity().equals(stored.get("server"))
+                && server().size(new Position(server(), stored).read.file()) < 0;
+    }
 
-/** A server that was reset or restored uses its GTIDs again, so only its files can tell. */
+    /** A server that was reset or restored uses its GTIDs again, so only its files can tell. */
     private @Nullable String gapInFiles(Position position) throws SQLException {
         String file = position.read.file();
         long size = server().size(file);

@@ -71,7 +71,8 @@ public final class PostgresLog implements ChangeLog {
         Queries plain = connect(Map.of());
         Requirements.checkServer(plain);
         Queries sql = plain.withLocalSettings();
-        String first = mirror.firstName(sql); planned = mirror.publication(sql, first);
+        String first = mirror.firstName(sql);
+        planned = mirror.publication(sql, first);
         Requirements.checkLevel(sql);
         requireRoom();
         Queries replication;
@@ -96,7 +97,12 @@ public final class PostgresLog implements ChangeLog {
             slot = new Slot(sql, first + "_" + number);
         }
         session = new Session(
-                sql, replication, slot, mirror.publication(sql, slot.name()), owner, system.get(0) + "." + system.get(1));
+                sql,
+                replication,
+                slot,
+                mirror.publication(sql, slot.name()),
+                owner,
+                system.get(0) + "." + system.get(1));
     }
 
     @Override
@@ -174,8 +180,9 @@ public final class PostgresLog implements ChangeLog {
                 || !(stored.get(TAKEN) instanceof Number taken)) {
             return "the database is another one, or a mirror of the same name has taken the replication slot";
         }
-        Requirements.unreadSlots(open.sql(), mirror.prefix(), open.slot().name()).forEach(LOG::warn);
-publicationVersion = open.publication().version();
+        Requirements.unreadSlots(open.sql(), mirror.prefix(), open.slot().name())
+                .forEach(LOG::warn);
+        publicationVersion = open.publication().version();
         decoder = new Decoder(open.sql(), open.publication(), lsn.longValue(), taken.longValue());
         String loss = open.slot().loss(lsn.longValue());
         return loss != null || publicationVersion.equals(stored.get(PUBLICATION))
@@ -184,9 +191,11 @@ publicationVersion = open.publication().version();
     }
 
     @Override
-public boolean hasExpired() throws SQLException { return !session().slot().invalidation().isEmpty(); }
+    public boolean hasExpired() throws SQLException {
+        return !session().slot().invalidation().isEmpty();
+    }
 
-@Override
+    @Override
     public List<String> begin() throws SQLException, NoLogException {
         Session open = session();
         open.slot().drop();
@@ -232,7 +241,10 @@ public boolean hasExpired() throws SQLException { return !session().slot().inval
             if (stream == null) {
                 startLsn = decoder().lsn();
                 stream = SlotStream.start(
-                        session().replication().connection(), session().slot().name(), session().publication().name, startLsn);
+                        session().replication().connection(),
+                        session().slot().name(),
+                        session().publication().name,
+                        startLsn);
             }
             return decoder().next(stream, waitMs);
         } catch (SQLException e) {

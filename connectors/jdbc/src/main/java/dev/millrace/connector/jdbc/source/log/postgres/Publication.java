@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
-import dev.millrace.rows.Printable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -80,14 +80,15 @@ final class Publication {
             String obstacle,
             boolean isOwn,
             String key,
-            String members, String owner) {}
+            String members,
+            String owner) {}
 
     private final Queries sql;
     final String name;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
-private String lastOwner = "";
+    private String lastOwner = "";
 
     /** Whether a table was locked, as by VACUUM, when it should enter or leave. */
     private boolean isUnfinished;
@@ -114,9 +115,10 @@ private String lastOwner = "";
 
     Map<TableName, TableVersion> lastVersions() {
         List<Table> unpublished = wanted(table -> !table.isPublished());
-String missing = isUnfinished
+        String missing = isUnfinished
                 ? "locked for now"
-                : "not published; as " + entitled(unpublished) + ", run: ALTER PUBLICATION " + name + " ADD TABLE " + list(unpublished);
+                : "not published; as " + entitled(unpublished) + ", run: ALTER PUBLICATION " + name + " ADD TABLE "
+                        + list(unpublished);
         Map<TableName, TableVersion> versions = new HashMap<>();
         tables.forEach((key, table) -> versions.put(
                 key,
@@ -128,12 +130,18 @@ String missing = isUnfinished
     }
 
     /** Names the role that may publish tables: it needs the rights of their owners, and of the publication's. */
-private String entitled(List<Table> added) {
-List<String> owners = Stream.concat(added.stream().map(Table::owner), Stream.of(lastOwner)).filter(role -> !role.isEmpty()).distinct().sorted().toList();
-return owners.size() <= 1 ? "their owner" : "a superuser, or a member of all the roles " + Printable.line(owners.toString());
-}
+    private String entitled(List<Table> added) {
+        List<String> owners = Stream.concat(added.stream().map(Table::owner), Stream.of(lastOwner))
+                .filter(role -> !role.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        return owners.size() <= 1
+                ? "their owner"
+                : "a superuser, or a member of all the roles " + Printable.line(owners.toString());
+    }
 
-/** Without a new transaction, the catalog is the same. */
+    /** Without a new transaction, the catalog is the same. */
     private void read() throws SQLException {
         String present = sql.value("SELECT CAST(pg_current_snapshot() AS text)");
         if (!present.equals(snapshot)) {
@@ -148,8 +156,9 @@ return owners.size() <= 1 ? "their owner" : "a superuser, or a member of all the
                                     row.get(6),
                                     !row.get(7).isEmpty(),
                                     row.get(8),
-                                    row.get(9), row.get(10))));
-lastOwner = owner();
+                                    row.get(9),
+                                    row.get(10))));
+            lastOwner = owner();
             snapshot = present;
         }
     }
@@ -173,8 +182,9 @@ lastOwner = owner();
         selected = names;
         read();
         // The tables' owner could not add them to an empty publication of this user.
-boolean ownsNone = wanted(Table::isOwn).isEmpty() && !wanted(table -> true).isEmpty();
-if (version().isEmpty() && mayCreate() && !ownsNone) {
+        boolean ownsNone =
+                wanted(Table::isOwn).isEmpty() && !wanted(table -> true).isEmpty();
+        if (version().isEmpty() && mayCreate() && !ownsNone) {
             drop();
             sql.run("CREATE PUBLICATION " + name + OPTIONS);
             read();
@@ -217,12 +227,15 @@ if (version().isEmpty() && mayCreate() && !ownsNone) {
     }
 
     /** Returns the {@link #creation}, with the role that may run it. */
-String advice() { return "as " + entitled(wanted(table -> true)) + ", with CREATE on the database, run: " + creation(); }
+    String advice() {
+        return "as " + entitled(wanted(table -> true)) + ", with CREATE on the database, run: " + creation();
+    }
 
-/** Returns the statements that make it for the selected tables. */
-private String creation() {
+    /** Returns the statements that make it for the selected tables. */
+    private String creation() {
         List<Table> all = wanted(table -> true);
-        return (lastOwner.isEmpty() ? "" : "DROP PUBLICATION " + name + "; ") + "CREATE PUBLICATION " + name + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
+        return (lastOwner.isEmpty() ? "" : "DROP PUBLICATION " + name + "; ") + "CREATE PUBLICATION " + name
+                + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
     }
 
     /** Returns the {@link #creation} if the user can't do that; else empty text. */
@@ -245,12 +258,16 @@ private String creation() {
     }
 
     /** Returns the role that owns it; empty text if it does not exist. */
-String owner() throws SQLException { return sql.value("SELECT pg_get_userbyid(pubowner) FROM pg_publication WHERE pubname = ?", name); }
+    String owner() throws SQLException {
+        return sql.value("SELECT pg_get_userbyid(pubowner) FROM pg_publication WHERE pubname = ?", name);
+    }
 
-/** Leaves one that another user has made. Returns whether it has dropped one. */
-boolean drop() throws SQLException {
-boolean isOwn = isOwn();
-if (isOwn) { sql.run("DROP PUBLICATION IF EXISTS " + name); }
-return isOwn;
+    /** Leaves one that another user has made. Returns whether it has dropped one. */
+    boolean drop() throws SQLException {
+        boolean isOwn = isOwn();
+        if (isOwn) {
+            sql.run("DROP PUBLICATION IF EXISTS " + name);
+        }
+        return isOwn;
     }
 }

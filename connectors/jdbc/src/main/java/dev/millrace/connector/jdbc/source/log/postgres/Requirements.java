@@ -72,9 +72,17 @@ final class Requirements {
     }
 
     /** Returns a warning for each other slot without a reader, as a run or a renamed pipeline leaves it. The prefix is a pattern. */
-static List<String> unreadSlots(Queries sql, String prefix, String own) throws SQLException {
-return sql.column("SELECT slot_name FROM pg_replication_slots WHERE slot_name ~ ? AND slot_name <> ? AND NOT active AND database = current_database()", "^" + prefix + "[0-9a-f_]+$", own).stream()
-.map(slot -> "The database also keeps its log for the slot " + slot + ", which nobody reads now; if its mirror is gone, or was a run that you won't repeat, run: " + Slot.removal(slot)).toList();
+    static List<String> unreadSlots(Queries sql, String prefix, String own) throws SQLException {
+        return sql
+                .column(
+                        "SELECT slot_name FROM pg_replication_slots WHERE slot_name ~ ? AND slot_name <> ? AND NOT active AND database = current_database()",
+                        "^" + prefix + "[0-9a-f_]+$",
+                        own)
+                .stream()
+                .map(slot -> "The database also keeps its log for the slot " + slot
+                        + ", which nobody reads now; if its mirror is gone, or was a run that you won't repeat, run: "
+                        + Slot.removal(slot))
+                .toList();
     }
 
     /** A new slot waits for all transactions that have written. */

@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.source.log.postgres;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Slot(Queries sql, String name) {
 
-    
     private static final int NAME_LOCKS = 0x6d696c6c;
     private static final int OWNER_LOCKS = NAME_LOCKS + 1;
     private static final Pattern NAME = Pattern.compile("millrace_[a-z0-9_]+");
-
-    
 
     /** An operator can write any offset, and a name becomes a part of statements. */
     static boolean isName(String text) {
@@ -53,8 +49,10 @@ record Slot(Queries sql, String name) {
     @Nullable
     String loss(long lsn) throws SQLException {
         String invalidation = invalidation();
-if (!invalidation.isEmpty()) { return "the replication slot " + name + " was given up by the server (" + invalidation + ")"; }
-List<String> found = sql.column("""
+        if (!invalidation.isEmpty()) {
+            return "the replication slot " + name + " was given up by the server (" + invalidation + ")";
+        }
+        List<String> found = sql.column("""
                 SELECT CASE WHEN confirmed_flush_lsn - '0/0' > ? THEN 'was moved by another reader'
                     WHEN pg_current_wal_lsn() - '0/0' < ? THEN 'is on a server that was restored' END
                 FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()""", lsn, lsn, name);
@@ -71,7 +69,7 @@ List<String> found = sql.column("""
                 WHERE slot_name = ? AND (wal_status = 'lost' OR restart_lsn IS NULL OR cause IS NOT NULL)""", name);
     }
 
-/** @throws SQLTransientException when the slot has gone, or its session */
+    /** @throws SQLTransientException when the slot has gone, or its session */
     long retainedBytes(int owner) throws SQLException {
         String bytes = sql.value("""
                 SELECT GREATEST(0, pg_current_wal_lsn() - restart_lsn) FROM pg_replication_slots WHERE slot_name = ? AND restart_lsn IS NOT NULL AND wal_status <> 'lost'
@@ -88,7 +86,10 @@ List<String> found = sql.column("""
     }
 
     /** Returns whether it has existed. */
-boolean drop() throws SQLException { return !sql.rows(
-                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()", name).isEmpty();
+    boolean drop() throws SQLException {
+        return !sql.rows(
+                        "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()",
+                        name)
+                .isEmpty();
     }
 }

@@ -40,7 +40,9 @@ public record SlotOwner(String connector, String installation, boolean isRun) {
 
     /** The slots of all databases share their names. */
     String firstName(Queries sql) throws SQLException {
-        return prefix() + Integer.toHexString((connector + "/" + sql.value("SELECT current_database()") + installation).hashCode());
+        return prefix()
+                + Integer.toHexString(
+                        (connector + "/" + sql.value("SELECT current_database()") + installation).hashCode());
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 
@@ -15,25 +15,29 @@ public final class SlotRelease {
     private SlotRelease() {}
 
     /**
- * Returns a line for each thing that is dropped or kept.
- *
- * @throws ConnectException with the statements that do it by hand
- */
-public static List<String> run(ConnectionConfig config, SlotOwner mirror, Map<String, ?> position) {
+     * Returns a line for each thing that is dropped or kept.
+     *
+     * @throws ConnectException with the statements that do it by hand
+     */
+    public static List<String> run(ConnectionConfig config, SlotOwner mirror, Map<String, ?> position) {
         String name = PostgresLog.storedSlot(position);
         // The task may hold the last connection of a pool.
         try (Connection connection = Database.open(config, Map.of("socketTimeout", "15"))) {
             var sql = new Queries(connection);
             name = mirror.slotName(sql, position);
-List<String> lines = new ArrayList<>();
+            List<String> lines = new ArrayList<>();
             if (sql.holds(
                     "? IN (SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication)",
                     name)) {
                 var slot = new Slot(sql.withLocalSettings(), name);
                 if (slot.vacate(position.get(PostgresLog.OWNER) instanceof Number owner ? owner.intValue() : -1)) {
-                    drop(slot, mirror.publication(slot.sql(), name), lines); } else { lines.add("kept the replication slot " + name + ", which another mirror reads"); } }
-lines.addAll(Requirements.unreadSlots(sql, mirror.prefix(), name));
-return lines;
+                    drop(slot, mirror.publication(slot.sql(), name), lines);
+                } else {
+                    lines.add("kept the replication slot " + name + ", which another mirror reads");
+                }
+            }
+            lines.addAll(Requirements.unreadSlots(sql, mirror.prefix(), name));
+            return lines;
         } catch (SQLException e) {
             throw new ConnectException("The mirror's replication slot may still keep the database's log ("
                     + config.explain(e) + "); "
@@ -41,9 +45,14 @@ return lines;
         }
     }
 
-private static void drop(Slot slot, Publication publication, List<String> lines) throws SQLException {
-if (slot.drop()) { lines.add("dropped the replication slot " + slot.name()); }
-if (publication.drop()) { lines.add("dropped the publication " + publication.name); }
-else if (!publication.owner().isEmpty()) { lines.add("kept the publication " + publication.name + ", which belongs to " + publication.owner()); }
-}
+    private static void drop(Slot slot, Publication publication, List<String> lines) throws SQLException {
+        if (slot.drop()) {
+            lines.add("dropped the replication slot " + slot.name());
+        }
+        if (publication.drop()) {
+            lines.add("dropped the publication " + publication.name);
+        } else if (!publication.owner().isEmpty()) {
+            lines.add("kept the publication " + publication.name + ", which belongs to " + publication.owner());
+        }
+    }
 }

@@ -23,8 +23,8 @@ final class SlotStream {
     private static final int DATA_HEADER_BYTES = 1 + 3 * Long.BYTES;
     private static final long STATUS_MS = 2_000;
 
-/** An idle server sends nothing for half of its wal_sender_timeout, which the session sets to this. */
-private static final int READ_TIMEOUT_MS_MIN = 60_000;
+    /** An idle server sends nothing for half of its wal_sender_timeout, which the session sets to this. */
+    private static final int READ_TIMEOUT_MS_MIN = 60_000;
 
     /** Without changes, keepalives are read in bunches, with pauses of a hundredth of that time. */
     private static final int IDLE_PER_PAUSE = 100;
@@ -46,11 +46,10 @@ private static final int READ_TIMEOUT_MS_MIN = 60_000;
         this.copy = copy;
     }
 
-    
     static SlotStream start(Connection connection, String slot, String publication, long lsn) throws SQLException {
         int timeoutMs = connection.getNetworkTimeout();
-connection.setNetworkTimeout(Runnable::run, timeoutMs == 0 ? 0 : Math.max(timeoutMs, READ_TIMEOUT_MS_MIN));
-var stream = new SlotStream(connection
+        connection.setNetworkTimeout(Runnable::run, timeoutMs == 0 ? 0 : Math.max(timeoutMs, READ_TIMEOUT_MS_MIN));
+        var stream = new SlotStream(connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyDual("START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s')"

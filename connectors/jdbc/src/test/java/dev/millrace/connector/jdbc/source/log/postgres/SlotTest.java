@@ -13,11 +13,13 @@ class SlotTest {
 
     @Test
     void its_stream_outlasts_a_silence_beyond_the_timeout_of_queries() throws Exception {
-        try (Connection connection = DriverManager.getConnection(PostgresServer.newDatabase() + "&replication=database&preferQueryMode=simple&assumeMinServerVersion=13")) {
+        try (Connection connection = DriverManager.getConnection(PostgresServer.newDatabase()
+                + "&replication=database&preferQueryMode=simple&assumeMinServerVersion=13")) {
             new Queries(connection).run("CREATE_REPLICATION_SLOT quiet TEMPORARY LOGICAL pgoutput");
             connection.setNetworkTimeout(Runnable::run, 50);
             try {
-                assertThat(SlotStream.start(connection, "quiet", "quiet", 0).poll(500)).isInstanceOf(Message.Progress.class);
+                assertThat(SlotStream.start(connection, "quiet", "quiet", 0).poll(500))
+                        .isInstanceOf(Message.Progress.class);
             } finally {
                 connection.abort(Runnable::run);
             }
