@@ -135,6 +135,9 @@
     <!-- JUnit tags that a plain build leaves out: "long" is slow or needs a server, "chaos" kills real processes for minutes,
          "bench" measures. -->
     <excludedGroups>long,chaos,bench</excludedGroups>
+    <!-- Skips the steps that only the tests tagged "long" need. -->
+    <long.skip>true</long.skip>
+    <!-- The optimizing compiler costs more than it saves in a suite that computes for less than a minute. -->
     <surefire.argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.argLine>
     <test.forks>1</test.forks>
     <!-- Ends a test that hangs. -->
@@ -808,9 +811,20 @@
       <id>long</id>
       <properties>
         <groups>long</groups>
-        <!-- Some take two minutes alone, and share the cores with two other test JVMs and their servers. -->
+        <long.skip>false</long.skip>
+        <!-- Some take two minutes alone, and share the cores with other test JVMs and their servers. -->
         <test.timeout>15 m</test.timeout>
         <excludedGroups>chaos,bench</excludedGroups>
+      </properties>
+    </profile>
+    <!-- The quick and the long tests, with each case of the suites that other builds sample. Those compute long enough for C2. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <long.skip>false</long.skip>
+        <test.timeout>2 h</test.timeout>
+        <excludedGroups>chaos,bench</excludedGroups>
+        <surefire.argLine>-Xmx1g -XX:+UseSerialGC -Dmillrace.all=true</surefire.argLine>
       </properties>
     </profile>
     <!-- A test that -Dtest names runs also if it is tagged "long". -->
