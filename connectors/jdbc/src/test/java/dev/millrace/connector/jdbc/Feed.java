@@ -171,6 +171,7 @@ final class Feed implements AutoCloseable {
     private Feed poll(TopicPartition partition, int max) {
         List<SinkRecord> log = logs.get(partition);
         int from = positions.get(partition).intValue();
+        from = from > log.size() ? 0 : from; // A consumer resets an offset beyond the end.
         int to = Math.min(log.size(), from + max);
         positions.put(partition, (long) to);
         put(owners.get(partition), List.copyOf(log.subList(from, to)));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.millrace.connector.jdbc.sink.JdbcTarget;
+import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -324,5 +326,33 @@ abstract class ForeignKeySuite {
         expected.forEach((table, rows) -> assertThat(sink.texts("SELECT * FROM t" + table + " ORDER BY 1"))
                 .isEqualTo(rows));
         assertThat(count("MILLRACE_SINK_OFFSETS")).isEqualTo(20);
+    }
+
+    Map<String, String> tracking() {
+        return settings("upsert", "pk.fields", "id", FormerRows.SETTING, "true");
+    }
+
+    FormerRows.Removal removeFormerRows() {
+        try (var target = new JdbcTarget(tracking())) {
+            return target.formerRows().get(0).remove();
+        }
+    }
+
+    @Test
+    void former_rows_go_after_those_that_refer_to_them_and_rows_of_others_stay() {
+        createStaff();
+        feed.worker.topicId = "first";
+        feed.add("staff", "id", 1, "boss", 1)
+                .add("staff", "id", 2, "boss", 1)
+                .add("staff", "id", 3, "boss", 2)
+                .add("staff", "id", 4, "boss", 1)
+                .delete("staff", 4);
+        feed.start(1, tracking()).drain().flush();
+        sink.database.execute("INSERT INTO staff VALUES (4, 1), (5, 1)");
+        feed.recreateTopics().add("staff:1", "id", 1, "boss", 1);
+        feed.start(1, tracking()).drain().flush();
+
+        assertThat(removeFormerRows()).isEqualTo(new FormerRows.Removal(2, null));
+        assertThat(sink.texts("SELECT id FROM staff ORDER BY id")).containsExactly("1", "4", "5");
     }
 }

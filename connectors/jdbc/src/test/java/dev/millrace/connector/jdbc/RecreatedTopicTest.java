@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.jdbc.sink.JdbcTarget;
+import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,5 +206,22 @@ class RecreatedTopicTest {
         IntStream.range(0, 3).forEach(id -> feed.add("orders", "id", id, "state", "new"));
         run();
         assertThat(sink.texts("SELECT state FROM orders")).containsExactly("new", "new", "new");
+    }
+
+    @Test
+    void rows_of_records_that_a_restored_topic_has_lost_are_known_after_many_transactions() {
+        settings.putAll(Map.of("delete.enabled", "true", FormerRows.SETTING, "true"));
+        IntStream.range(0, 2_300).forEach(id -> feed.add("orders", "id", id, "state", "old"));
+        feed.start(1, settings);
+        IntStream.range(0, 4).forEach(batch -> feed.poll("orders", 500));
+        IntStream.range(0, 300).forEach(batch -> feed.poll("orders", 1));
+        assertThat(sink.rows("SELECT topic FROM millrace_sink_offsets")).hasSizeLessThan(200);
+        feed.recreateTopics().add("orders", "id", 0, "state", "old");
+        feed.worker.topicId = "first";
+        run();
+
+        try (var target = new JdbcTarget(settings)) {
+            assertThat(target.formerRows().get(0).remove().rows()).isEqualTo(2_299);
+        }
     }
 }

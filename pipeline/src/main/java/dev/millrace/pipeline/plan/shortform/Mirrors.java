@@ -78,6 +78,9 @@ final class Mirrors {
 
     /** Makes a sink of files replace them. Returns whether it does. */
     boolean addSink(Draft sink, SinkType type, Subscription subscription) {
+        if (!mirrors.isEmpty()) {
+            type.besideMirror(sink);
+        }
         List<String> read = topics().filter(subscription::reads)
                 .map(topics -> topics.start() + (topics.isOne() ? "" : "*"))
                 .toList();

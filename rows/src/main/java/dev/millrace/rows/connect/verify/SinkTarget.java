@@ -77,6 +77,11 @@ public interface SinkTarget extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the rows whose records are gone, if the sink has {@link FormerRows#SETTING}. */
+    default List<FormerRows> formerRows() {
+        return List.of();
+    }
+
     /** Begins to change the target. The sink's tasks are stopped, and must be able to continue from their offsets afterwards. */
     TargetRepair repair();
 

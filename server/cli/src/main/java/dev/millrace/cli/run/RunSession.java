@@ -17,6 +17,7 @@ import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.job.JobConfig;
+import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.pipeline.operate.runner.HeldParts;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.plan.shortform.type.Topics;
@@ -28,11 +29,13 @@ import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.pipeline.rollout.OwnWorkerRollout;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -140,14 +143,15 @@ final class RunSession {
                 .toList();
     }
 
-    /** The order of the parts and the tuning of jobs also depend on {@code --until-done}. */
+    /** The order of the parts and the tuning of jobs also depend on {@code --until-done}. An older release has not logged its keys. */
     private static boolean isOfFile(Change change) {
         if (change.action() != Change.Action.UPDATE) {
             return change.action().writesConfig();
         }
         return change.job()
                 ? change.outdatesResults()
-                : change.settings().stream().anyMatch(setting -> !setting.name().equals(StartAfter.SETTING));
+                : change.settings().stream().anyMatch(setting -> !Set.of(StartAfter.SETTING, FormerRows.SETTING)
+                        .contains(setting.name()));
     }
 
     /** Returns the parts for operations. They run as the file has them. */
@@ -220,6 +224,7 @@ final class RunSession {
                 : BrokerAccess.of(server.bootstrapServers());
         try (Admin admin = admin(brokers);
                 Expiry ignored = Expiry.start(worker, graph);
+                var sweeper = new Sweeper(worker, console::line);
                 Consumer<byte[], byte[]> reader =
                         RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
             var backlog = new Backlog(admin, reader);
@@ -227,12 +232,16 @@ final class RunSession {
             var watch = new RunWatch(
                     progress, new FailureLine(graph, worker), backlog, storage, display, stop, step::onTick);
             if (!untilDone) {
+                sweeper.start();
                 watch.untilStopped(renewal);
                 return Outcome.stopped(progress.get());
             }
             Optional<List<Finding>> end =
                     watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()), isOperated);
-            end.ifPresent(findings -> step.onThrough());
+            if (end.isPresent()) {
+                sweeper.afterRun();
+                step.onThrough();
+            }
             return end.map(findings ->
                             new Outcome(true, progress.get(), findings, new DeadLetters(reader).count(graph)))
                     .orElseGet(() -> Outcome.stopped(progress.get()));

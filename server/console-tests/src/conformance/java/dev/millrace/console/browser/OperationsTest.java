@@ -1,7 +1,10 @@
 package dev.millrace.console.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
+import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -94,5 +97,36 @@ class OperationsTest extends BrowserCase {
 
             browser.awaitTextIn("dialog", "verify of locked was cancelled");
         }
+    }
+
+    @Test
+    void a_new_deployment_deletes_the_former_rows_of_mirrors_and_views_and_no_others() throws Exception {
+        Shop shop = Shop.create(folder.resolve("swept"), "swept", false);
+        Files.writeString(shop.folder().resolve("plain.csv"), "id\n1\n2\n");
+        Files.writeString(shop.folder().resolve("pipeline.yaml"), """
+                name: swept
+                sources:
+                  sweptdb: {url: "jdbc:sqlite:source.db", mirror: true}
+                  swept_plain: {path: plain.csv, key: id}
+                jobs:
+                  swept_late: {sql: "SELECT id FROM orders WHERE id > 1"}
+                sinks:
+                  report: {url: "jdbc:sqlite:target.db", from: [sweptdb, swept_plain, swept_late]}
+                """);
+        applyAndAwaitIds(shop, "[1, 2] [2] [1, 2]");
+        server.millrace("delete", "swept", "--purge", "--yes", "--url", server.url());
+        shop.execute("source.db", "DELETE FROM orders WHERE id = 2");
+        shop.execute("target.db", "INSERT INTO orders VALUES (9, 'of another writer')");
+        shop.edit("plain.csv", "2\n", "3\n");
+
+        applyAndAwaitIds(shop, "[1, 9] [] [1, 2, 3]");
+    }
+
+    private static void applyAndAwaitIds(Shop shop, String ofMirrorViewAndCopy) throws Exception {
+        server.millrace("apply", shop.folder().toString(), "--url", server.url());
+        await().ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> assertThat(shop.column("orders", "id") + " " + shop.column("swept_late", "id")
+                                + " " + shop.column("swept_plain", "id"))
+                        .isEqualTo(ofMirrorViewAndCopy));
     }
 }

@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobSettings;
 import dev.millrace.pipeline.expiry.Expiry;
 import dev.millrace.pipeline.notify.Notifier;
+import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.server.config.AllowedHosts;
 import dev.millrace.server.config.HttpListener;
 import dev.millrace.server.config.RegistrySettings;
@@ -50,6 +51,7 @@ class ConnectService {
     private boolean held;
     private volatile @Nullable Expiry expiry;
     private volatile @Nullable Notifier notifier;
+    private volatile @Nullable Sweeper sweeper;
     private volatile boolean started;
     private volatile boolean stopped;
 
@@ -182,6 +184,7 @@ class ConnectService {
             started = true;
             expiry = held ? null : Expiry.start(here); // A run has its own.
             notifier = held ? null : Notifier.start(here);
+            sweeper = held ? null : Sweeper.start(here);
         }
         return here;
     }
@@ -191,6 +194,7 @@ class ConnectService {
         stopped = true;
         Optional.ofNullable(expiry).ifPresent(Expiry::close);
         Optional.ofNullable(notifier).ifPresent(Notifier::close);
+        Optional.ofNullable(sweeper).ifPresent(Sweeper::close);
         if (worker != null) {
             worker.close();
         }

@@ -16,6 +16,7 @@ import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
 import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ final class JdbcRepair implements TargetRepair {
     private final Database database;
     private final JdbcSinkConfig config;
     private final ExpectedRows expected;
+    private final HandleConsumer<SQLException> guard;
     private final RowMaker maker;
     private final Transactions transactions;
 
@@ -59,7 +62,13 @@ final class JdbcRepair implements TargetRepair {
     private boolean hasAdded;
     private long batchBytes;
 
-    JdbcRepair(Database database, JdbcSinkConfig config, ExpectedRows expected, Tables tables) {
+    JdbcRepair(
+            Database database,
+            JdbcSinkConfig config,
+            ExpectedRows expected,
+            Tables tables,
+            HandleConsumer<SQLException> guard) {
+        this.guard = guard;
         this.database = database;
         this.config = config;
         this.expected = expected;
@@ -240,7 +249,7 @@ final class JdbcRepair implements TargetRepair {
     }
 
     private void write(List<SinkRow> rows, boolean deletes) {
-        Transactions.Refusal refusal = rows.isEmpty() ? null : transactions.write(handle -> {}, rows, true);
+        Transactions.Refusal refusal = rows.isEmpty() ? null : transactions.write(guard, rows, true);
         if (refusal == null) {
             return;
         }

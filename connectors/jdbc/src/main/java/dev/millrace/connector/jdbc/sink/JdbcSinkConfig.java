@@ -17,6 +17,7 @@ import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.verify.FormerRows;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -186,6 +187,10 @@ public final class JdbcSinkConfig {
 
     long retryBackoffMs() {
         return settings.getLong(SinkSettings.RETRY_BACKOFF_MS);
+    }
+
+    boolean deletesFormerRows() {
+        return settings.getBoolean(FormerRows.SETTING) && deletes() && exactlyOnce();
     }
 
     boolean validatesConnection() {

@@ -14,17 +14,22 @@ import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
@@ -152,8 +157,40 @@ public final class JdbcTarget implements SinkTarget {
 
     @Override
     public TargetRepair repair() {
-        return call(open ->
-                new JdbcRepair(open.database(), config, open.rows(), TargetCheck.tables(config, open.database())));
+        return repair(handle -> {});
+    }
+
+    /** @param guard runs first in each transaction */
+    TargetRepair repair(HandleConsumer<SQLException> guard) {
+        return call(open -> new JdbcRepair(
+                open.database(), config, open.rows(), TargetCheck.tables(config, open.database()), guard));
+    }
+
+    @Override
+    public List<FormerRows> formerRows() {
+        return call(open -> {
+            var offsets = new SinkOffsets(open.database(), config);
+            KeyLogs logs = offsets.findTable() ? offsets.keyLogs() : null;
+            if (logs == null) {
+                return List.of();
+            }
+            var byTable = logs.own(KeyLogs.Log::isRetired).stream()
+                    .collect(Collectors.groupingBy(log -> List.of(
+                            log.origin().topic(),
+                            log.origin().table(),
+                            log.origin().key())));
+            return byTable.values().stream()
+                    .<FormerRows>map(retired -> new JdbcFormerRows(this, logs, retired))
+                    .toList();
+        });
+    }
+
+    void readKeys(KeyLogs.Origin origin, Consumer<TargetRow> keys) {
+        read(call(Connected::rows).keysOf(new TableName(origin.table()), origin.key()), keys);
+    }
+
+    <T> T query(HandleCallback<T, SQLException> work) {
+        return call(open -> open.database().call(work));
     }
 
     private <T> T call(Work<T> work) {

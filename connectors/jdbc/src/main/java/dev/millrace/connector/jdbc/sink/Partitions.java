@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
+import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.rows.connect.TableDescription;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,12 +82,26 @@ final class Partitions {
             return digests;
         }
 
-        void store(Handle handle) throws SQLException {
+        private void store(Handle handle) throws SQLException {
             if (offsets != null) {
                 offsets.move(handle, from::get, marks);
                 offsets.beginWait(handle, beginning);
                 endWait(handle, ending);
             }
+        }
+
+        /** Returns the step that stores this move, and logs the keys of the rows that {@code rows} adds. */
+        HandleConsumer<SQLException> storeWith(Consumer<KeyChanges> rows) {
+            KeyLogs logs = keyLogs;
+            if (logs == null) {
+                return this::store;
+            }
+            var keys = new KeyChanges(dialect, progress);
+            rows.accept(keys);
+            return handle -> {
+                store(handle);
+                keys.store(handle, logs);
+            };
         }
 
         void committed() {
@@ -94,6 +111,8 @@ final class Partitions {
 
     private final @Nullable SinkOffsets offsets;
     private final @Nullable Restarts restarts;
+    private final @Nullable KeyLogs keyLogs;
+    private final Dialect dialect;
     private final Progress progress;
     private final WaitingRows waiting;
     private final RowRules rules;
@@ -110,6 +129,8 @@ final class Partitions {
         this.offsets = offsets;
         this.progress = new Progress(offsets != null && config.startsAtBeginning());
         this.restarts = offsets == null ? null : new Restarts(config, offsets, progress, tables::isEmpty);
+        this.keyLogs = offsets == null ? null : offsets.keyLogs();
+        this.dialect = config.dialect();
         this.waiting = waiting;
         this.rules = config.rowRules();
         this.digestsRecords = rules.primaryKey().mode() == PrimaryKey.Mode.AUTO;
@@ -119,6 +140,10 @@ final class Partitions {
     Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, Predicate<TopicPartition> exists) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
+        if (keyLogs != null) { // A new topic may never get the record that would show a stale mark.
+            keyLogs.retire(log -> !log.topicId().isEmpty()
+                    && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
+        }
         topicIds.forEach((topic, id) -> {
             if (withOldRows(topic, stored, id).map(Map.Entry::getKey).anyMatch(exists.negate())) {
                 shrunk.add(topic);

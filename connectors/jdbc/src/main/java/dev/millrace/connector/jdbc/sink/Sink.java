@@ -147,6 +147,10 @@ public final class Sink implements AutoCloseable {
                 database.attempt(FAILED, () -> {
                     stored.createTable();
                     stored.alter(offsets);
+                    KeyLogs logs = stored.keyLogs();
+                    if (logs != null) { // After a reset, the user or the operation decides about the old rows.
+                        logs.forget(log -> offsets.containsKey(log.origin().topicPartition()));
+                    }
                 });
             }
         }

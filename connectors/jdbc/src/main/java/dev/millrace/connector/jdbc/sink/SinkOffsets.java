@@ -233,6 +233,13 @@ final class SinkOffsets {
                 : null;
     }
 
+    /** Returns null unless the sink keeps track of its keys. */
+    @Nullable
+    KeyLogs keyLogs() {
+        TableNotes.Store store = notesStore();
+        return store != null && config.deletesFormerRows() ? new KeyLogs(database, dialect, store, connector) : null;
+    }
+
     private String target(String topic) {
         return config.rowRules().tables().spelling(topic);
     }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.verify.FormerRows;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -94,6 +95,13 @@ public final class SinkSettings {
                     ConfigDef.Importance.LOW,
                     "Whether new tables get the schema, types, defaults, keys and indexes that their source describes, and sequences are moved."
                             + " With auto.evolve, the columns that the sink has made grow.")
+            .define(
+                    FormerRows.SETTING,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.LOW,
+                    "Whether the sink stores hashes of its keys beside its offsets. When the topic of a mirror or its view begins again, Millrace's"
+                            + " workers then delete the sink's rows that do not come again. Needs delete.enabled and exactly.once.")
             .define(
                     MIXED_TYPES,
                     ConfigDef.Type.BOOLEAN,

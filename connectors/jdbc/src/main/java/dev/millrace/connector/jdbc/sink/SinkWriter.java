@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -164,7 +165,12 @@ final class SinkWriter implements WaitingWriter {
      */
     BooleanSupplier start(List<List<SinkRecord>> batches, List<SinkRecord> ends, List<SinkRow> changes) {
         Partitions.Move move = partitions.movePast(batches, ends);
-        BooleanSupplier transaction = transactions.start(move::store, net.of(changes));
+        BooleanSupplier transaction = transactions.start(
+                move.storeWith(keys -> {
+                    Iterator<SinkRow> row = changes.iterator();
+                    batches.forEach(batch -> batch.forEach(record -> keys.add(record, row.next())));
+                }),
+                net.of(changes));
         return () -> {
             boolean committed = transaction.getAsBoolean();
             if (committed) {
@@ -261,7 +267,7 @@ final class SinkWriter implements WaitingWriter {
         for (int search = 0; search < SEARCHES_MAX; search++) {
             List<SinkRow> changes = net.of(
                     items.stream().map(Item::row).filter(Objects::nonNull).toList());
-            Refusal refusal = attempt(move::store, changes, defers);
+            Refusal refusal = attempt(store(move, items), changes, defers);
             if (refusal == null) {
                 move.committed();
                 written += items.size();
@@ -379,7 +385,7 @@ final class SinkWriter implements WaitingWriter {
         });
         Partitions.Move move =
                 partitions.move(done, later.stream().map(Item::record).toList());
-        Refusal refusal = attempt(move::store, now, false);
+        Refusal refusal = attempt(store(move, items), now, false);
         if (refusal == null) {
             move.committed();
             later.forEach(item ->
@@ -387,6 +393,16 @@ final class SinkWriter implements WaitingWriter {
             written += items.size();
         }
         return refusal;
+    }
+
+    private static HandleConsumer<SQLException> store(Partitions.Move move, List<Item> items) {
+        return move.storeWith(keys -> {
+            for (Item item : items) {
+                if (item.row() != null) {
+                    keys.add(item.record(), item.row());
+                }
+            }
+        });
     }
 
     private @Nullable Refusal attempt(HandleConsumer<SQLException> offsets, List<SinkRow> changes, boolean defers) {

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan.shortform.type;
 
 import dev.millrace.pipeline.declaration.Sink;
+import dev.millrace.rows.connect.verify.FormerRows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +69,11 @@ final class JdbcSink implements SinkType {
     @Override
     public boolean replacesByKey(Draft draft) {
         return !draft.isGiven("pk.mode") && !draft.isGiven("pk.fields");
+    }
+
+    @Override
+    public void besideMirror(Draft draft) {
+        draft.set(FormerRows.SETTING, "true");
     }
 
     @Override

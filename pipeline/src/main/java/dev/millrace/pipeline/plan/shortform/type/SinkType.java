@@ -89,4 +89,7 @@ public interface SinkType {
             Map<String, String> sink, Input input, Map<String, String> source, List<Topics> own) {
         return Optional.empty();
     }
+
+    /** Adds the settings of a sink in a pipeline with a mirror. */
+    default void besideMirror(Draft draft) {}
 }

@@ -80,6 +80,16 @@ public final class ExpectedRows {
         }
     }
 
+    /** Narrows the {@link #target} of a table to a key, and returns the table's name. */
+    public String keysOf(TableName table, List<String> key) {
+        String name = note(table);
+        Written known = Objects.requireNonNull(written.get(name));
+        known.key = key;
+        known.columns.clear();
+        known.columns.addAll(key);
+        return name;
+    }
+
     private String note(TableName wanted) {
         Catalog.Table table = tables.find(wanted);
         String name = (table == null ? wanted : table.name()).toString();

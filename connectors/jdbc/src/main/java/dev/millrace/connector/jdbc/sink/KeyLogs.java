@@ -1,0 +1,203 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.table.TableNotes;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.RowHashes;
+import dev.millrace.rows.table.RecordJson;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
+
+/**
+ * Stores which keys each partition has written to each table, in the transactions of the rows. Once a topic is gone, nothing else tells its
+ * rows from those of other writers.
+ *
+ * <p>A log is a run of rows in the table of offsets, whose partition counts down from -2. The first row has the log's {@link Origin}, and the
+ * others have changes of a {@link KeySet}. Their offset is the number of changes so far. The lock on a partition's mark guards its logs.
+ */
+public final class KeyLogs {
+
+    /** @param topicId empty if unknown */
+    public record Origin(String topic, long partition, String topicId, List<String> table, List<String> key) {
+        private String id() {
+            return UUID.nameUUIDFromBytes(RecordJson.write(this).getBytes(StandardCharsets.UTF_8))
+                    .toString();
+        }
+
+        TopicPartition topicPartition() {
+            return new TopicPartition(topic, (int) partition);
+        }
+    }
+
+    record Log(String owner, String id, Origin origin) {
+        /** Returns whether its records are gone. It then has a random id, and no task adds to it. */
+        boolean isRetired() {
+            return !id.equals(origin.id());
+        }
+    }
+
+    /** The last row of a log. */
+    record End(int number, long changes) {}
+
+    private static final int FIRST = -2;
+
+    /** The number of changes of a log that has had too many keys, and has given them up. */
+    private static final long OVERFLOWN = -1;
+
+    /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
+    private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
+
+    /** Fits MySQL's TEXT. */
+    private static final int CHANGES_PER_ROW = 4_096;
+
+    /** A log is compacted after so many rows, and one more for so many changes, since a long log takes longer to rewrite. */
+    private static final int ROWS_PER_COMPACTION = 200;
+
+    private final Database database;
+    private final Dialect dialect;
+    private final TableName table;
+    private final List<String> columns;
+    private final String connector;
+    private final String owner;
+
+    KeyLogs(Database database, Dialect dialect, TableNotes.Store store, String connector) {
+        this.database = database;
+        this.dialect = dialect;
+        this.table = store.table();
+        this.columns = store.columns();
+        this.connector = connector;
+        this.owner = "keys of " + connector;
+    }
+
+    /** Adds changes, in the transaction that has moved their partition's mark. */
+    void append(Handle handle, Origin origin, long[] changes) {
+        var log = new Log(owner, origin.id(), origin);
+        End end = end(handle, log).orElseGet(() -> begin(handle, log, 0));
+        if (end.changes() == OVERFLOWN) {
+            return;
+        }
+        end = write(handle, log, end, changes);
+        if (end.changes() > CHANGES_MAX
+                || FIRST - end.number() > ROWS_PER_COMPACTION + end.changes() / ROWS_PER_COMPACTION) {
+            compact(handle, log);
+        }
+    }
+
+    private void compact(Handle handle, Log log) {
+        long[] keys = keys(handle, log).toArray();
+        delete(handle, log);
+        if (keys.length > CHANGES_MAX / 2) {
+            begin(handle, log, OVERFLOWN);
+        } else {
+            write(handle, log, begin(handle, log, 0), keys);
+        }
+    }
+
+    private End begin(Handle handle, Log log, long changes) {
+        return insert(handle, log, new End(FIRST, changes), RecordJson.write(log.origin()));
+    }
+
+    private End write(Handle handle, Log log, End after, long[] changes) {
+        End end = after;
+        for (int from = 0; from < changes.length; from += CHANGES_PER_ROW) {
+            int count = Math.min(CHANGES_PER_ROW, changes.length - from);
+            ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
+            bytes.asLongBuffer().put(changes, from, count);
+            String text = Base64.getEncoder().encodeToString(bytes.array());
+            end = insert(handle, log, new End(end.number() - 1, end.changes() + count), text);
+        }
+        return end;
+    }
+
+    private End insert(Handle handle, Log log, End row, String text) {
+        handle.execute(dialect.insert(table, columns), log.owner(), log.id(), row.number(), row.changes(), text);
+        return row;
+    }
+
+    private Query rows(Handle handle, Log log, List<String> wanted, String order) {
+        String sql =
+                dialect.select(table, wanted, columns.subList(0, 2)) + " ORDER BY " + dialect.quote(columns.get(2));
+        return handle.select(sql + order, log.owner(), log.id());
+    }
+
+    Optional<End> end(Handle handle, Log log) {
+        return rows(handle, log, columns.subList(2, 4), " LIMIT 1")
+                .map((row, context) -> new End(row.getInt(1), row.getLong(2)))
+                .findOne();
+    }
+
+    boolean hasOverflown(Handle handle, Log log) {
+        return end(handle, log).filter(end -> end.changes() == OVERFLOWN).isPresent();
+    }
+
+    /** Returns the keys that are written, and not deleted since. */
+    LongStream keys(Handle handle, Log log) {
+        long[] changes = rows(handle, log, columns.subList(4, 5), " DESC")
+                .mapTo(String.class)
+                .withStream(
+                        texts -> texts.skip(1).flatMapToLong(KeyLogs::decode).toArray());
+        return new KeySet(changes).stream();
+    }
+
+    private static LongStream decode(String text) {
+        var changes = ByteBuffer.wrap(Base64.getDecoder().decode(text)).asLongBuffer();
+        return IntStream.range(0, changes.limit()).mapToLong(changes::get);
+    }
+
+    /** Returns the logs of all connectors. */
+    List<Log> all(Handle handle) {
+        return handle.select(dialect.select(table, columns, columns.subList(2, 3)), FIRST)
+                .map((row, context) -> new Log(row.getString(1), row.getString(2), parse(row.getString(5))))
+                .list();
+    }
+
+    private Origin parse(String text) {
+        try {
+            return RecordJson.read(text, Origin.class);
+        } catch (ValueException e) {
+            throw new ConnectException(
+                    "table " + table + " has a damaged row: delete those with a partition below -1", e);
+        }
+    }
+
+    List<Log> own(Predicate<Log> wanted) {
+        return database.call(this::all).stream()
+                .filter(log -> log.owner().equals(owner) && wanted.test(log))
+                .toList();
+    }
+
+    /** Notes that the records of some logs are gone. */
+    void retire(Predicate<Origin> isGone) {
+        String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
+        for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
+            database.transaction(
+                    handle -> handle.execute(rename, UUID.randomUUID().toString(), owner, log.id()));
+        }
+    }
+
+    void forget(Predicate<Log> wanted) {
+        own(wanted).forEach(log -> database.transaction(handle -> delete(handle, log)));
+    }
+
+    private void delete(Handle handle, Log log) {
+        handle.execute(dialect.delete(table, columns.subList(0, 2)), log.owner(), log.id());
+    }
+
+    /** Keeps the connector's tasks from writing until the transaction ends, by an update of their marks that changes nothing. */
+    void lock(Handle handle) {
+        handle.execute(dialect.update(table, columns.subList(0, 1), columns.subList(0, 1)), connector, connector);
+    }
+}

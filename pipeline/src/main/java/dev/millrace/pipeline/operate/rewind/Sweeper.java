@@ -1,0 +1,102 @@
+package dev.millrace.pipeline.operate.rewind;
+
+import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.pipeline.operate.OperationContext;
+import dev.millrace.rows.connect.verify.FormerRows;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats the {@link Sweep} of each sink, on the first worker of a group. Rounds are frequent after a start or rollout, and then become rare. */
+public final class Sweeper implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
+    private static final long TICK_MS = 3_000;
+    private static final int TICKS_PER_ROUND_MAX = 20;
+
+    private record Context(ConnectWorker worker, boolean isLive, CountDownLatch closed) implements OperationContext {
+        @Override
+        public void progress(String line) throws InterruptedException {
+            if (closed.getCount() == 0) {
+                throw new InterruptedException("the worker is stopping");
+            }
+        }
+
+        @Override
+        public void runToEnd() {}
+    }
+
+    private final ConnectWorker worker;
+    private final Consumer<String> out;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    /** @param out takes the lines for the user */
+    public Sweeper(ConnectWorker worker, Consumer<String> out) {
+        this.worker = worker;
+        this.out = out;
+    }
+
+    /** Starts for a server, whose log takes the lines. */
+    public static Sweeper start(ConnectWorker worker) {
+        var sweeper = new Sweeper(worker, LOG::warn);
+        sweeper.start();
+        return sweeper;
+    }
+
+    public void start() {
+        var thread = new Thread(null, this::loop, "pipeline-sweeper", 0, false);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Sweeps once on the caller's thread, after a run has processed all its input. */
+    public void afterRun() throws InterruptedException {
+        round(false);
+    }
+
+    private void loop() {
+        RunningWorker running = worker.worker();
+        long version = -1;
+        try {
+            for (long ticks = 0; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); ticks++) {
+                long latest = running.storage().plan().image().version();
+                ticks = latest == version ? ticks : 0;
+                version = latest;
+                boolean isFirst = running.workers().stream()
+                        .sorted()
+                        .limit(1)
+                        .anyMatch(worker.settings().workerId()::equals);
+                if (isFirst && (ticks < TICKS_PER_ROUND_MAX || ticks % TICKS_PER_ROUND_MAX == 0)) {
+                    round(true);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void round(boolean isLive) throws InterruptedException {
+        for (String name : worker.connectors()) {
+            try {
+                if (Boolean.parseBoolean(worker.config(name).get(FormerRows.SETTING))) {
+                    new Sweep(new Context(worker, isLive, closed), name, out).run();
+                }
+            } catch (RuntimeException e) {
+                String error = worker.worker().secrets().hide(e.toString());
+                LOG.warn("Former rows are not checked, will try again: connector={} error={}", name, error);
+                if (!isLive) {
+                    out.accept("warning: the target of " + name + " may keep rows of an earlier run: run again");
+                }
+            }
+        }
+    }
+
+    /** Does not interrupt the thread, which would close the files of an embedded database. */
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

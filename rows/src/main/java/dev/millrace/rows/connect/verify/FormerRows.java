@@ -1,0 +1,26 @@
+package dev.millrace.rows.connect.verify;
+
+import org.jspecify.annotations.Nullable;
+
+/** The rows that a sink has written to one table from an earlier topic, or from records that its topic has lost. One thread. */
+public interface FormerRows {
+
+    /** The setting with which a sink keeps track of its rows. */
+    String SETTING = "delete.former.rows";
+
+    /** @param reasonToStay why some rows stay, without values; null if none does */
+    record Removal(long rows, @Nullable String reasonToStay) {}
+
+    String topic();
+
+    String table();
+
+    /** Exempts a row that the present topic has. */
+    void keep(TargetRow row);
+
+    /** Deletes the other rows, while the sink's tasks run. Can be repeated. */
+    Removal remove();
+
+    /** Ends the tracking of these rows, so that the remaining ones stay. */
+    void forget();
+}
