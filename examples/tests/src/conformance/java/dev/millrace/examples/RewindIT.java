@@ -8,6 +8,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connector.jdbc.PostgresServer;
+import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationRequest;
@@ -250,6 +251,13 @@ class RewindIT {
         try {
             return operation
                     .run(request, new OperationContext() {
+                        private Cancellation cancellation = Cancellation.atOnce("");
+
+                        @Override
+                        public void onCancel(Cancellation effect) {
+                            cancellation = effect;
+                        }
+
                         @Override
                         public ConnectWorker worker() {
                             return server.connectWorker();
@@ -263,6 +271,9 @@ class RewindIT {
                         @Override
                         public void progress(String line) throws InterruptedException {
                             assertThat(endNs - System.nanoTime()).as(line).isPositive();
+                            if (line.startsWith("removing ")) {
+                                assertThat(cancellation.timing()).as(line).isEqualTo(Cancellation.Timing.REFUSED);
+                            }
                             if (breaksOff.test(line)) {
                                 throw new InterruptedException(line);
                             }
