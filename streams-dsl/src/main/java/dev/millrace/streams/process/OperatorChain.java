@@ -64,7 +64,7 @@ public final class OperatorChain implements TaskGraph {
                 operators.values().stream().filter(Caller.class::isInstance).toArray(Caller[]::new);
         this.backfills =
                 nodes.values().stream().flatMap(node -> node.backfills.stream()).toArray(Backfill[]::new);
-        this.inputs = topics.inputPlan();
+        this.inputs = blueprint.inputs();
         this.watermarks = new TaskWatermarks(task.watermarks(), task.committed().keySet(), operators, topics, numbers);
         this.closing = new WindowClosing(sub, nodes, topics, inputs.flow(), numbers, watermarks);
     }

@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.LocalRoute;
 import dev.millrace.streams.plan.RelationStep;
@@ -76,18 +77,22 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
 
     @Override
     public TaskFactory taskFactory(String processId, int thread) {
+        InputPlan inputs = topics.inputPlan();
         return setup -> new StreamTask(
-                setup, topics.plan().subTopologies().get(setup.id().subTopology()), blueprint(setup.counters()));
+                setup,
+                topics.plan().subTopologies().get(setup.id().subTopology()),
+                blueprint(setup.counters(), inputs));
     }
 
     @Override
     public @Nullable GlobalState globalState(Engine engine) {
         return topics.globalTopics().isEmpty()
                 ? null
-                : new GlobalTables(engine, blueprint(engine.counters()).withoutDeadLetters(), globalStores);
+                : new GlobalTables(
+                        engine, blueprint(engine.counters(), engine.inputPlan).withoutDeadLetters(), globalStores);
     }
 
-    private TaskBlueprint blueprint(Counters counters) {
+    private TaskBlueprint blueprint(Counters counters, InputPlan inputs) {
         int cacheEntries = (int) Math.min(Integer.MAX_VALUE, settings.cacheBytes() / ENTRY_BYTES / settings.threads());
         return new TaskBlueprint(
                 topics,
@@ -96,6 +101,7 @@ public record DslFrontEnd(Settings settings, InternalTopics topics, Map<String, 
                 cacheEntries,
                 counters,
                 InstantSource.system(),
-                store -> requireNonNull(globalStores.get(store.name())));
+                store -> requireNonNull(globalStores.get(store.name())),
+                inputs);
     }
 }

@@ -31,11 +31,13 @@ record ManyTopics(Set<String> names) {
     private static final long LOOK_UP_TIMEOUT_S = 30;
 
     static ManyTopics of(TopicLayout topics) {
+        if (!(topics instanceof InternalTopics own && own.plan().isQuery())) {
+            return new ManyTopics(Set.of());
+        }
         Set<String> written = topics.operators().stream()
                 .flatMap(operator -> Stream.concat(operator.writes().stream(), operator.changelogs().keySet().stream()))
                 .collect(Collectors.toSet());
-        boolean isQuery = topics instanceof InternalTopics own && own.plan().isQuery();
-        return new ManyTopics(isQuery && written.size() > FEW_MAX ? written : Set.of());
+        return new ManyTopics(written.size() > FEW_MAX ? written : Set.of());
     }
 
     /** Returns the time that a transaction needs beyond the commit interval. */

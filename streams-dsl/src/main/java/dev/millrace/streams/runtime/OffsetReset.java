@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.errors.TopologyException;
 import dev.millrace.streams.process.InputGaps;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -35,6 +36,11 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
      * @throws TopologyException if the policy of one is {@code none}
      */
     void apply(InvalidOffsetException invalid) {
+        List<TopicPartition> fromBeginning = invalid.partitions().stream()
+                .filter(partition -> policies.apply(partition.topic()).equals("earliest"))
+                .toList();
+        Map<TopicPartition, Long> beginnings =
+                fromBeginning.isEmpty() ? Map.of() : consumer.beginningOffsets(fromBeginning);
         for (TopicPartition partition : invalid.partitions()) {
             String policy = policies.apply(partition.topic());
             if (policy.equals("none")) {
@@ -58,7 +64,8 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
                 consumer.seek(partition, cut);
                 continue;
             }
-            long next = offsetBy(policy, partition);
+            long next =
+                    policy.equals("earliest") ? requireNonNull(beginnings.get(partition)) : offsetBy(policy, partition);
             consumer.seek(partition, next);
             if (invalid instanceof OffsetOutOfRangeException outside) {
                 gaps.onLost(
@@ -80,9 +87,6 @@ record OffsetReset(Consumer<?, ?> consumer, UnaryOperator<String> policies, Long
 
     /** The consumer's {@code position} would fail while another partition has no offset yet. */
     private long offsetBy(String policy, TopicPartition partition) {
-        if (policy.equals("earliest")) {
-            return requireNonNull(consumer.beginningOffsets(Set.of(partition)).get(partition));
-        }
         long end = requireNonNull(consumer.endOffsets(Set.of(partition)).get(partition));
         if (policy.equals("latest")) {
             return end;

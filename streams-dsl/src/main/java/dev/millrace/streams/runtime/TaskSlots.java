@@ -210,6 +210,9 @@ final class TaskSlots {
             LOG.debug("Committed offsets are not known yet: tasks={}", pending.size(), e);
             return;
         }
+        offsetReset.apply(new NoOffsetForPartitionException(partitions.stream()
+                .filter(partition -> committed.get(partition) == null)
+                .toList()));
         for (TaskSlot slot : pending) {
             build(slot, committed, session);
         }
@@ -297,8 +300,6 @@ final class TaskSlots {
                 consumer.seek(partition, offset);
                 slot.onCommitted(partition, offset);
                 engine.inputGaps().onOffsets();
-            } else {
-                offsetReset.apply(new NoOffsetForPartitionException(partition));
             }
         }
         slot.built(factory.create(new TaskSetup(
