@@ -144,7 +144,7 @@ public final class MirrorRecords {
     }
 
     /**
-     * Transforms the deleted row in the tombstone of a query's result, as that row was transformed before.
+     * Applies a sink's transformations to the old row in a query's tombstone, so that it matches the row in the target.
      *
      * @param transformed gets the new header, or loses it if the row has never reached the sink
      */

@@ -22,7 +22,7 @@ public final class RowComparison implements RowSides, AutoCloseable {
 
     private static final int GROUP = 1;
 
-    /** In the group of a key, it is shifted left for a bit that marks a retraction. */
+    /** The row's place in the stored rows. In the group of a key: twice that place, plus 1 for a retraction. */
     private static final int REFERENCE = 2;
 
     /** The row's part in the balance of its group. In the group of a key, the row's hash, or 0 for a delete. */

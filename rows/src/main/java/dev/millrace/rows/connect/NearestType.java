@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Marks the schemas whose column gets the database's nearest type in place of the usual one, as the types of SQL do. */
+/** Marks a schema whose column gets the closest type of the database, such as PostgreSQL's uuid in place of text. */
 public final class NearestType {
 
     private NearestType() {}

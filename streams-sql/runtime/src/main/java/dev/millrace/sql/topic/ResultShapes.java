@@ -59,7 +59,7 @@ public record ResultShapes(boolean readable) {
         return new Shape.Field(column.name(), "column " + column.name(), shapes.apply(column.type()), getter);
     }
 
-    /** Marks the types whose usual column in a database is not the nearest one. An array has the mark on its elements. */
+    /** Asks sinks for a column of the same SQL type, such as uuid in place of text. An array has the mark on its elements. */
     private Shape ofValue(SqlType type) {
         Shape shape = of(type);
         if (shape instanceof Shape.ListOf list && list.items() instanceof Shape.Scalar element) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the rows of a result whose keys are made-up ids, with the headers that let a sink use another key. */
 record IdentifiedRows(Serde<@Nullable Object[]> rows) implements Serde<Object>, SerdeUse.Internal {
 
-    /** Ends the id of a row's first copy, which is the last to go. */
+    /** Equal rows have the ids HASH-1, HASH-2 and so on. HASH-1 is removed last, so only its tombstone carries the row. */
     private static final String FIRST_COPY = "-1";
 
     @Override

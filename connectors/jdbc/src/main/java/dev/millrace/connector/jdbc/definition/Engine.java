@@ -102,7 +102,7 @@ public abstract class Engine {
         return usualSchema() == null || schema.equals(usualSchema()) ? "" : schema;
     }
 
-    /** Returns whether a source's column of JSON is known to keep the order of keys. MariaDB's is a longtext. */
+    /** Returns whether the source stores a JSON column as text. MariaDB does, and reports its type as longtext. */
     public static boolean keepsJsonText(@Nullable DefinedTable source, String column) {
         ColumnDefinition definition = source == null ? null : source.columns().get(column);
         return source != null

@@ -258,7 +258,7 @@ final class Shapes {
         return inputs;
     }
 
-    /** Marks the types that can't carry their mark: a key's bytes must not change, and a mirror compares those of its rows. */
+    /** Adds {@link NearestType} to a query's key and a source's JSON. In the topic, it would change bytes that identify a row. */
     private static Schema typeOf(Field field, Schema struct) throws RowException {
         try {
             boolean wantsNearest =

@@ -129,7 +129,7 @@ public final class TableNotes {
                         || !(made.storeId().isEmpty() || made.storeId().equals(storeId())));
     }
 
-    /** Stores the present ids in the notes that were restored, or that would not outlast a restore. */
+    /** Updates the ids in the notes after a restore from a dump, and completes the notes that lack the id of the table of offsets. */
     void renewIds() {
         String storeId = storeId();
         for (TableNote note : own()) {
