@@ -208,7 +208,7 @@ public final class TableCheck {
     private static SinkRecord asConsumed(SourceRecord table) {
         return new SinkRecord(
                 table.topic(),
-                0,
+                Objects.requireNonNullElse(table.kafkaPartition(), 0),
                 table.keySchema(),
                 null,
                 table.valueSchema(),

@@ -35,7 +35,7 @@ class TableCheckTest {
             Schema rows =
                     SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).build();
             return List.of(
-                    new SourceRecord(Map.of(), Map.of(), "a", rows, null),
+                    new SourceRecord(Map.of(), Map.of(), "a", settings.containsKey("divided") ? 3 : null, rows, null),
                     new SourceRecord(Map.of(), Map.of("empty", settings.containsKey("empty")), "b", rows, null));
         }
 
@@ -76,6 +76,7 @@ class TableCheckTest {
             return tables.stream()
                     .map(table -> table.topic()
                             + (table.valueSchema().field("id") == null ? " without id" : "")
+                            + (table.originalKafkaPartition() > 0 ? " divided" : "")
                             + (table.keySchema() == null ? "" : " with a key"))
                     .toList();
         }
@@ -133,6 +134,13 @@ class TableCheckTest {
         for (int i = 0; i < settings.length; i += 2) {
             config.put("transforms.t." + settings[i], settings[i + 1]);
         }
+    }
+
+    @Test
+    void a_sink_sees_the_partition_of_a_description() throws IOException {
+        source.put("divided", "");
+
+        assertThat(problems()).contains("ERROR out: a divided");
     }
 
     @Test

@@ -50,17 +50,24 @@ public final class SqlJob implements Job {
         }
     }
 
-    /** Describes the results of a plan as a source does its tables. */
+    /** Describes the results of a plan as a source does its tables. Each has the number of the job's last partition. */
     public static List<SourceRecord> describe(String plan) {
-        return PlanJson.read(plan).views().stream()
-                .map(QueryPlan.View::result)
-                .map(SqlJob::descriptionOf)
+        QueryPlan read = PlanJson.read(plan);
+        return read.views().stream()
+                .map(view -> descriptionOf(view.result(), read.partitions() - 1))
                 .toList();
     }
 
-    private static SourceRecord descriptionOf(Table result) {
+    private static SourceRecord descriptionOf(Table result, int partition) {
         var record = new SourceRecord(
-                Map.of(), Map.of(), result.topic(), SqlTypes.keys(result), null, SqlTypes.rows(result), null);
+                Map.of(),
+                Map.of(),
+                result.topic(),
+                partition,
+                SqlTypes.keys(result),
+                null,
+                SqlTypes.rows(result),
+                null);
         if (result.changing() && result.key().isEmpty()) {
             record.headers().addString(Mirror.ROW_ID, result.topic());
         }
