@@ -8,18 +8,24 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Names the records of a mirror that a target applies together: one or more whole transactions of the source. */
+/** Names the records that a target applies together: whole transactions of a mirror's source, or one commit of a query with row ids. */
 record Group(String mirror, long number) {
 
     /** Returns null for a record without a valid number. */
     static @Nullable Group of(ConsumerRecord<?, ?> record) {
         String number = text(record, Mirror.TRANSACTION);
-        String mirror = number == null ? null : mirrorOf(record);
+        String mirror = number == null ? null : writerOf(record);
         try {
             return mirror == null ? null : new Group(mirror, Long.parseLong(number));
         } catch (NumberFormatException e) {
             return null; // Any producer can write these headers.
         }
+    }
+
+    private static @Nullable String writerOf(ConsumerRecord<?, ?> record) {
+        return record.topic().equals(text(record, Mirror.ROW_ID))
+                ? record.topic() + "-" + record.partition()
+                : mirrorOf(record);
     }
 
     static @Nullable String mirrorOf(ConsumerRecord<?, ?> record) {

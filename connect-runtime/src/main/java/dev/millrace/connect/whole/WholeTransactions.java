@@ -178,7 +178,9 @@ public final class WholeTransactions {
             batch.put(partition, records);
         } else {
             records.forEach(record -> lane.add(record, corrections));
-            topics.add(partition.topic());
+            if (lane.mirror != null) {
+                topics.add(partition.topic());
+            }
             holding = true;
         }
     }

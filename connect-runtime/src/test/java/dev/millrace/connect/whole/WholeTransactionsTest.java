@@ -184,6 +184,21 @@ class WholeTransactionsTest {
     }
 
     @Test
+    void the_commit_of_a_query_with_row_ids_comes_whole_and_is_no_mirror() {
+        World world = new World(1);
+        Log log = world.logs.get(6);
+        IntStream.range(0, 50).forEach(row -> log.add(null, 1));
+        log.records.forEach(record -> record.headers().add(Mirror.ROW_ID, "t".getBytes(UTF_8)));
+
+        for (int i = 0; i < 30_000 && log.delivered == 0; i++) {
+            world.step();
+        }
+
+        assertThat(log.delivered).isEqualTo(50);
+        assertThat(world.whole.topics()).isEmpty();
+    }
+
+    @Test
     void batches_have_whole_transactions_in_their_order_with_any_backlog() {
         for (int seed = 0; seed < SEEDS; seed++) {
             World world = new World(seed);

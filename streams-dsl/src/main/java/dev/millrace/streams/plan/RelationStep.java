@@ -242,19 +242,20 @@ public sealed interface RelationStep extends Step {
      * @param key unique columns; none for records without keys
      * @param width the number of leading columns in a value
      * @param replaces the header of a record whose key has had another row
-     * @param namesRemoved whether a tombstone's value is a {@link Removed} in place of null
+     * @param commitHeader null unless the keys are row ids. A tombstone's value is then a {@link Removed}, and a header of this name
+     *     numbers the commit, so that a sink can pair the old row of an update with the new one
      */
     record Result(
             int[] key,
             int width,
             boolean retracts,
-            boolean namesRemoved,
+            @Nullable String commitHeader,
             @Nullable Header replaces,
             @Nullable EmptyResult empty)
             implements RelationStep {
 
         public Result(int[] key, int width, boolean retracts) {
-            this(key, width, retracts, false, null, null);
+            this(key, width, retracts, null, null, null);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -30,6 +31,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.header.Headers;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -263,6 +265,44 @@ abstract class QueryResultsSuite {
 
         assertThat(feed.worker.reasons).isEmpty();
         assertThat(sink.texts("SELECT * FROM sums")).containsExactlyInAnyOrder("changed 1 2", "taken 1 3");
+    }
+
+    @Test
+    void an_update_by_a_declared_key_keeps_the_other_columns_and_only_a_duplicate_gets_a_warning() {
+        sink.database.execute("CREATE TABLE sums (mail VARCHAR(9) PRIMARY KEY, shop REAL, n DECIMAL(4, 2), own INT)"
+                + (sink.url.startsWith("jdbc:sqlite:") ? " WITHOUT ROWID" : ""));
+        try (var warnings = new LoggedWarnings(JdbcSinkTask.class)) {
+            List.of("changed", "gone").forEach(mail -> sendWithId(true, mail, 1));
+            run();
+            sink.database.execute("UPDATE sums SET own = 7");
+            List.of("changed", "gone").forEach(mail -> sendWithId(false, mail, 1));
+            sendWithId(true, "changed", 2);
+            run();
+
+            assertThat(sink.texts("SELECT mail, own FROM sums")).containsExactly("changed 7");
+            assertThat(sink.texts("SELECT mail FROM sums WHERE n = 2")).hasSize(1);
+            assertThat(warnings.lines()).isEmpty();
+
+            sendWithId(true, "changed", 3);
+            run();
+
+            assertThat(warnings.lines()).singleElement().asString().contains("has replaced another");
+        }
+    }
+
+    @Test
+    void the_check_refuses_a_declared_key_for_several_partitions() {
+        sink.database.execute("CREATE TABLE sums (mail VARCHAR(9) PRIMARY KEY)");
+        var table = new SinkRecord(
+                "sums", 1, Schema.STRING_SCHEMA, null, Feed.struct("mail", "").schema(), null, 0);
+        table.headers().addString(Mirror.ROW_ID, "sums");
+        Map<String, String> settings = settings();
+        settings.put("connection.validate", "true");
+
+        assertThat(new JdbcSinkConnector().checkTables(settings, List.of(table)))
+                .singleElement()
+                .asString()
+                .contains("several partitions");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.millrace.streams.operator.relation;
 
-import static java.util.Objects.requireNonNull;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.Idleness;
@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ final class ResultOperator extends RelationOperator {
 
     /** Is 0 while this task owes the topic its first record. */
     private final CommittedLong begun;
+
+    /** The header of the records from the first tombstone of a row id up to the commit. */
+    private @Nullable Header commit;
 
     ResultOperator(OperatorSetup setup, RelationStep.Result step) {
         super(setup);
@@ -63,16 +67,14 @@ final class ResultOperator extends RelationOperator {
                 new Change(key, weight < 0 ? value : null, weight < 0 ? null : value, timestampMs),
                 (first, last) -> new Change(last.key, first.before, last.after, last.timestampMs));
         if (pending.size() >= PENDING_MAX) {
-            flush(() -> false);
+            writePending();
         }
     }
 
-    /** Writes tombstones first, since a target may take two keys for equal, such as 1.0 and 1.00. */
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
-        writePending(true);
-        writePending(false);
-        pending.clear();
+        writePending();
+        commit = null;
         if (context.wallClockMs() - startMs >= EMPTY_AFTER_MS) {
             describeIfEmpty();
         }
@@ -94,18 +96,26 @@ final class ResultOperator extends RelationOperator {
         }
     }
 
-    private void writePending(boolean tombstones) {
+    /** Writes tombstones first, since a target may take two keys for equal, such as 1.0 and 1.00. */
+    private void writePending() {
+        String commitHeader = step.commitHeader();
         for (Change change : pending.values()) {
-            if ((change.after == null) == tombstones && !Arrays.deepEquals(change.before, change.after)) {
-                writeWith(
-                        tombstones || change.before == null ? null : step.replaces(),
-                        change.key,
-                        tombstones && step.namesRemoved()
-                                ? new RelationStep.Removed(change.key, requireNonNull(change.before))
-                                : change.after,
-                        change.timestampMs);
+            if (change.after == null && change.before != null) {
+                if (commit == null && commitHeader != null) {
+                    commit = new RecordHeader(
+                            commitHeader, Long.toString(context.wallClockMs()).getBytes(UTF_8));
+                }
+                var removed = commitHeader == null ? null : new RelationStep.Removed(change.key, change.before);
+                writeWith(commit, change.key, removed, change.timestampMs);
             }
         }
+        for (Change change : pending.values()) {
+            if (change.after != null && !Arrays.deepEquals(change.before, change.after)) {
+                writeWith(
+                        change.before == null ? commit : step.replaces(), change.key, change.after, change.timestampMs);
+            }
+        }
+        pending.clear();
     }
 
     private void writeWith(@Nullable Header header, @Nullable Object key, @Nullable Object value, long timestampMs) {

@@ -74,7 +74,7 @@ final class ResultTranslator {
                                 Translation.array(key),
                                 names.size(),
                                 result.changing(),
-                                needsRowIds(view),
+                                needsRowIds(view) ? Mirror.TRANSACTION : null,
                                 replaces,
                                 empty))
                 .then("INTO " + result.topic(), new Step.Sink(result.topic(), format.resultKeys(result), values));

@@ -196,6 +196,22 @@ class QueryTopicsTest {
     }
 
     @Test
+    void both_records_of_an_update_without_a_key_have_the_number_of_their_commit() {
+        key = List.of();
+        start(1);
+        for (String note : List.of("a", "b")) {
+            put(new Whole(BigDecimal.ONE, note));
+            driver.commit();
+        }
+
+        var numbers = out.readRecordsToList().stream()
+                .map(record -> record.headers().lastHeader(Mirror.TRANSACTION))
+                .toList();
+        assertThat(numbers.get(0)).isNull();
+        assertThat(numbers.get(1)).isNotNull().isEqualTo(numbers.get(2));
+    }
+
+    @Test
     void the_tombstone_of_a_row_without_a_key_has_that_row() {
         key = List.of();
         start(1);

@@ -57,8 +57,11 @@ final class DeletesByValues {
         }
         String surplus =
                 "SELECT 1 FROM " + dialect.quote(table) + " WHERE " + condition + " LIMIT 1 OFFSET " + row.equalRows();
-        boolean isDeleted = (row.equalRows() == 0 || meetsRow(connection, surplus, values))
-                && meetsRow(connection, dialect.deleteOne(table, condition.toString()), values);
+        String delete = row.target().keys() == 0
+                ? dialect.deleteOne(table, condition.toString())
+                : "DELETE FROM " + dialect.quote(table) + " WHERE " + condition;
+        boolean isDeleted =
+                (row.equalRows() == 0 || meetsRow(connection, surplus, values)) && meetsRow(connection, delete, values);
         if (!isDeleted && warned.add(table)) {
             LOG.warn(
                     "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",

@@ -188,7 +188,8 @@ final class JdbcRepair implements TargetRepair {
                             target.definition(),
                             target.keyColumns(),
                             target.keys(),
-                            target.definition().primaryKey().isEmpty())
+                            target.definition().primaryKey().isEmpty(),
+                            false)
                     : new Target(target.definition(), target.columns(), 0);
         }
         var type = new ColumnType(ColumnType.Kind.OTHER, "", 0, 0, null);

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds, updates and deletes rows by a condition on their key. It serves the rows of one target whose keys have the same nulls. */
 final class KeySearch {
 
+    record Found(List<SinkRow> present, List<SinkRow> missing) {}
+
     private static final int KEYS_PER_QUERY = 20;
 
     private final Dialect dialect;
@@ -69,33 +71,30 @@ final class KeySearch {
 
     /** Updates the rows that exist, and returns the others. It asks first, since drivers differ in what they count as updated. */
     List<SinkRow> update(Connection connection, List<SinkRow> rows) throws SQLException {
-        List<SinkRow> found = new ArrayList<>();
-        List<SinkRow> missing = new ArrayList<>();
-        findAll(connection, rows, found, missing);
+        Found found = find(connection, rows);
         List<String> others = Dialect.names(target.otherColumns().stream()
                 .filter(column -> !column.identity())
                 .toList());
-        if (!others.isEmpty() && !found.isEmpty()) {
+        if (!others.isEmpty() && !found.present().isEmpty()) {
             String changes =
                     others.stream().map(name -> dialect.quote(name) + " = ?").collect(Collectors.joining(", "));
             send(
                     connection,
                     "UPDATE " + dialect.quote(target.table()) + " SET " + changes,
                     others.stream().mapToInt(target::indexOf),
-                    found);
+                    found.present());
         }
-        return missing;
+        return found.missing();
     }
 
-    /** Updates a column that is GENERATED ALWAYS AS IDENTITY where it differs. This search serves nothing else afterwards. */
+    /** Updates a column that is GENERATED ALWAYS AS IDENTITY where it differs. Narrows the condition, so call it last. */
     void renumber(Connection connection, TableColumn column, List<SinkRow> rows) throws SQLException {
         String table = dialect.quote(target.table());
         String name = dialect.quote(column.name());
         int index = target.indexOf(column.name());
         where.add(name + " <> ?");
         parameters.add(index);
-        List<SinkRow> differing = new ArrayList<>();
-        findAll(connection, rows, differing, new ArrayList<>());
+        List<SinkRow> differing = find(connection, rows).present();
         if (differing.isEmpty()) {
             return;
         }
@@ -115,15 +114,15 @@ final class KeySearch {
         }
     }
 
-    private void findAll(Connection connection, List<SinkRow> rows, List<SinkRow> found, List<SinkRow> missing)
-            throws SQLException {
+    Found find(Connection connection, List<SinkRow> rows) throws SQLException {
+        var found = new Found(new ArrayList<>(), new ArrayList<>());
         for (int start = 0; start < rows.size(); start += KEYS_PER_QUERY) {
-            find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found, missing);
+            find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found);
         }
+        return found;
     }
 
-    private void find(Connection connection, List<SinkRow> rows, List<SinkRow> found, List<SinkRow> missing)
-            throws SQLException {
+    private void find(Connection connection, List<SinkRow> rows, Found found) throws SQLException {
         String exists = "EXISTS (SELECT 1 FROM " + dialect.quote(target.table()) + where + ")";
         try (PreparedStatement query =
                 connection.prepareStatement("SELECT " + String.join(", ", Collections.nCopies(rows.size(), exists)))) {
@@ -136,7 +135,7 @@ final class KeySearch {
             try (ResultSet answers = query.executeQuery()) {
                 answers.next();
                 for (int i = 0; i < rows.size(); i++) {
-                    (answers.getBoolean(i + 1) ? found : missing).add(rows.get(i));
+                    (answers.getBoolean(i + 1) ? found.present() : found.missing()).add(rows.get(i));
                 }
             }
         }

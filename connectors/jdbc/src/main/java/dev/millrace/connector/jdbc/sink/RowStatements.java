@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowStatements {
 
-    /** The sink itself refuses a row, for what its table has. */
+    /** A row that the sink refuses, although the database has reported no error. */
     static final class RefusedRowException extends SQLException {
 
         RefusedRowException(String reason) {
@@ -49,6 +49,7 @@ final class RowStatements {
     private final int batchSize;
     private final Runnable onAnswer;
     private final DeletesByValues byValues;
+    private final DeclaredKeys declaredKeys;
     private volatile @Nullable Sent current;
 
     /** @param onAnswer tells a long transaction from a database that hangs */
@@ -57,6 +58,7 @@ final class RowStatements {
         this.dialect = dialect;
         this.batchSize = batchSize;
         this.byValues = new DeletesByValues(dialect);
+        this.declaredKeys = new DeclaredKeys(dialect);
     }
 
     /**
@@ -64,7 +66,8 @@ final class RowStatements {
      *
      * @param plain the tables that get no bulk statements
      */
-    void execute(Connection connection, List<SinkRow> rows, Set<TableName> plain) throws SQLException {
+    void execute(Connection connection, List<SinkRow> changes, Set<TableName> plain) throws SQLException {
+        List<SinkRow> rows = declaredKeys.mergeUpdates(connection, changes);
         BulkStatements bulk =
                 rows.size() < BulkStatements.ROWS_MIN ? null : BulkStatements.of(connection, dialect, filling);
         int start = 0;
@@ -113,7 +116,7 @@ final class RowStatements {
         }
     }
 
-    /** Updates the identity columns beside the key, which the statements of upserts and updates must leave out. */
+    /** Updates the identity columns that are not in the key. A plain upsert or update may not set them. */
     private void renumber(Connection connection, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         if (first.action() == SinkRow.Action.INSERT || first.action() == SinkRow.Action.DELETE) {

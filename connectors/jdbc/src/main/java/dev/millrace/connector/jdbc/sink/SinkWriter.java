@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * Writes batches, each in one transaction with its offsets. A batch with a refused row is halved until the row is found; the
  * records before and after it are written in order. A batch that a foreign key refuses joins the {@link WaitingRows}.
  *
- * <p>A batch with a mirror's changes has whole transactions of the source. Its refused row is found without any commit.
+ * <p>A batch with a mirror's changes has whole transactions of the source, and one with deletes by row id has whole commits of the
+ * query. The refused row of such a batch is found without any commit.
  */
 final class SinkWriter implements WaitingWriter {
 
@@ -215,7 +216,7 @@ final class SinkWriter implements WaitingWriter {
     /** Moves the records that come after an alteration to the end of the list, where they are left unwritten. */
     private void writeInOrder(List<SinkRecord> records) {
         List<Item> items = new ArrayList<>(records.size());
-        boolean whole = records.stream().anyMatch(tables::isMirrored);
+        boolean whole = records.stream().anyMatch(record -> tables.isMirrored(record) || isMirroredDelete(record));
         rows.expect(records);
         Map<TopicPartition, Long> alteredFrom = new HashMap<>();
         Predicate<SinkRecord> isLater = record ->

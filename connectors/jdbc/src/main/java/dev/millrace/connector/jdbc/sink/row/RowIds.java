@@ -17,15 +17,17 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the made-up id of a query's row by the fields that the settings or the table make the key. Such a row is deleted by all its
- * values, since another row may have taken its key by then.
+ * Replaces the generated id of a query's row by the declared key: {@code pk.fields}, or the table's primary key. A delete must match all
+ * values of the old row, since another row may have taken its key by then.
  */
 final class RowIds {
+
+    private static final String KEY_NAME = "DeclaredKey";
 
     private final RowRules rules;
     private final Tables tables;
 
-    /** The schema of the key, which has no fields where the id stays. */
+    /** The schemas of declared keys. One without fields means that the id stays the key. */
     private final ShapeCache<Schema> keys;
 
     RowIds(RowRules rules, Tables tables, Shapes shapes) {
@@ -44,9 +46,10 @@ final class RowIds {
         }
         var key = new Struct(keys.of(row));
         if (Objects.requireNonNullElse(record.originalKafkaPartition(), 0) > 0) {
-            throw new ConnectException("topic " + record.topic() + " has several partitions, so the changes of the key "
-                    + Printable.line(Fields.names(key).toString())
-                    + " have no order; GROUP BY that key, or give the job one partition");
+            throw new ConnectException(
+                    "topic " + record.topic() + " or its job has several partitions, so the changes of the key "
+                            + Printable.line(Fields.names(key).toString())
+                            + " have no order; select DISTINCT ON that key in the query, or give both one partition");
         }
         for (Field field : key.schema().fields()) {
             Optional.ofNullable(value.getWithoutDefault(field.name())).ifPresent(part -> key.put(field, part));
@@ -55,7 +58,12 @@ final class RowIds {
                 row.topic(), row.kafkaPartition(), key.schema(), key, row.valueSchema(), value, row.timestamp());
     }
 
-    /** Returns whether a tombstone has only an id, which its table can't hold. Its row was filtered out, or an equal one stays. */
+    static boolean isReplaced(SinkRecord record) {
+        return record.key() instanceof Struct key
+                && KEY_NAME.equals(key.schema().name());
+    }
+
+    /** Returns whether a tombstone lacks its old row, as after a filter, and the table's key is no single text that could match its id. */
     boolean deletesNothing(SinkRecord record) throws RowException {
         if (record.value() != null
                 || !hasId(record)
@@ -86,7 +94,7 @@ final class RowIds {
     }
 
     private Schema keySchema(SinkRecord row) throws RowException {
-        SchemaBuilder key = SchemaBuilder.struct();
+        SchemaBuilder key = SchemaBuilder.struct().name(KEY_NAME);
         for (String column : keyOf(tables.find(tables.of(row)))) {
             String field = Catalog.match(column, Fields.names(row.value()));
             if (field == null) {

@@ -373,7 +373,12 @@ public final class RowMaker {
                 inputs.add(shape.inputs().get(i));
             }
         }
-        Target target = new Target(all.definition(), columns, all.keys(), tables.isSearched(shape, all));
+        Target target = new Target(
+                all.definition(),
+                columns,
+                all.keys(),
+                tables.isSearched(shape, all),
+                RowIds.isReplaced(shape.record()));
         if (rules.action() == SinkRow.Action.UPDATE && !deletes && columns.size() == all.keys()) {
             throw new ConnectException("table " + target.table()
                     + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");

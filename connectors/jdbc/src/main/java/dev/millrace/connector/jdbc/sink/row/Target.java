@@ -12,15 +12,17 @@ import java.util.List;
  * @param columns keys first
  * @param keys the number of columns that the settings make the key
  * @param isSearched whether the table has no unique key on those columns
+ * @param hasDeclaredKey whether those columns replace the row ids of a query
  */
-public record Target(Catalog.Table definition, List<TableColumn> columns, int keys, boolean isSearched) {
+public record Target(
+        Catalog.Table definition, List<TableColumn> columns, int keys, boolean isSearched, boolean hasDeclaredKey) {
 
     public Target(Catalog.Table definition, List<TableColumn> columns, int keys) {
-        this(definition, columns, keys, false);
+        this(definition, columns, keys, false, false);
     }
 
     Target with(List<TableColumn> others) {
-        return new Target(definition, others, keys, isSearched);
+        return new Target(definition, others, keys, isSearched, hasDeclaredKey);
     }
 
     public TableName table() {

@@ -1,0 +1,83 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.sink.row.Key;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prepares the rows of a query whose key only the sink knows. The query sends an update as a delete and an insert, and can't keep that
+ * key unique. One thread at a time.
+ */
+final class DeclaredKeys {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeclaredKeys.class);
+
+    private final Dialect dialect;
+    private final Set<TableName> warned = new HashSet<>();
+
+    DeclaredKeys(Dialect dialect) {
+        this.dialect = dialect;
+    }
+
+    /** Drops the changes before each key's last upsert. A delete would cascade, and lose the columns that only the table has. */
+    List<SinkRow> mergeUpdates(Connection connection, List<SinkRow> rows) throws SQLException {
+        Map<TableName, Map<@Nullable Key, List<SinkRow>>> changes = new HashMap<>();
+        for (SinkRow row : rows) {
+            if (row.target().hasDeclaredKey()) {
+                changes.computeIfAbsent(row.target().table(), table -> new HashMap<>())
+                        .computeIfAbsent(row.key(), key -> new ArrayList<>())
+                        .add(row);
+            }
+        }
+        Set<SinkRow> dropped = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (var ofTable : changes.values()) {
+            List<SinkRow> added = new ArrayList<>();
+            for (List<SinkRow> ofKey : ofTable.values()) {
+                List<SinkRow.Action> actions =
+                        ofKey.stream().map(SinkRow::action).toList();
+                dropped.addAll(ofKey.subList(0, Math.max(0, actions.lastIndexOf(SinkRow.Action.UPSERT))));
+                int gained = Collections.frequency(actions, SinkRow.Action.UPSERT)
+                        - Collections.frequency(actions, SinkRow.Action.DELETE);
+                if (gained > 1) {
+                    warnOfDuplicate(ofKey.get(0).target());
+                } else if (gained == 1 && !warned.contains(ofKey.get(0).target().table())) {
+                    added.add(ofKey.get(0));
+                }
+            }
+            if (!added.isEmpty()
+                    && !new KeySearch(dialect, added.get(0))
+                            .find(connection, added)
+                            .present()
+                            .isEmpty()) {
+                warnOfDuplicate(added.get(0).target());
+            }
+        }
+        return dropped.isEmpty()
+                ? rows
+                : rows.stream().filter(row -> !dropped.contains(row)).toList();
+    }
+
+    private void warnOfDuplicate(Target target) {
+        if (warned.add(target.table())) {
+            LOG.warn(
+                    "A new row has replaced another with the same {} in table {}; if the query's result has both, choose a unique key.",
+                    target.identity(),
+                    target.table());
+        }
+    }
+}
