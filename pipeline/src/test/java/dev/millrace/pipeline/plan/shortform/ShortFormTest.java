@@ -236,7 +236,7 @@ class ShortFormTest {
                   orders: {path: a.csv, where: "value.a ==\\t'#: x'", select: {b: "1 +\\n 2"}, config: {x: "", y: "null", z: "$${a}"}}
                   shop: {url: "jdbc:sqlite:a.db"}
                 jobs: {sum: {source: Sum.java, instances: 2, settings: {a: 010}}}
-                sinks: {out: {url: "jdbc:sqlite:b.db"}}
+                sinks: {out: {url: "jdbc:sqlite:b.db", events: upsert}}
                 errors: {tolerance: all}
                 show: [{connection.url: "jdbc:sqlite:b.db", query: SELECT 1}]
                 """);
