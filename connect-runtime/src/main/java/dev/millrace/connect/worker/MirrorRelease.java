@@ -146,7 +146,7 @@ public final class MirrorRelease implements AutoCloseable {
             running.awaitTasksEnded(name);
             Map<?, ?> offsets = running.offsetRequests().lastOfSource(name, config);
             Map<String, String> settings = worker.settings()
-                    .withInstallation(
+                    .withCluster(
                             FormerSettings.renamed(plugin, running.secrets().resolve(config)), running.clusterId());
             return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, results, settings, offsets));
         } catch (NoSuchMethodException e) {

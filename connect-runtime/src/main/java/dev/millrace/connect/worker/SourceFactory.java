@@ -189,7 +189,7 @@ record SourceFactory(
 
     private MirrorSource mirrorSource(
             Map<String, String> taskConfig, Clients.Owner owner, MirrorOffsets offsets, PluginMetrics ofTask) {
-        Map<String, String> comparing = config.withInstallation(taskConfig, clusterId);
+        Map<String, String> comparing = config.withCluster(taskConfig, clusterId);
         comparing.put(Mirror.COMPARISON, "true");
         return new MirrorSource(
                 () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(owner.config())),

@@ -66,11 +66,7 @@ public final class WorkerConfig {
                     Importance.HIGH,
                     "Name of the group of workers.")
             .define(
-                    Mirror.RUN_FOLDER,
-                    ConfigDef.Type.STRING,
-                    "",
-                    Importance.LOW,
-                    "Set by `millrace run`: the data folder, after which its mirrors name their replication slots.")
+                    Mirror.SLOT_PER_CLUSTER, ConfigDef.Type.BOOLEAN, true, Importance.LOW, "Whether mirrors name their replication slots after this cluster. `millrace run` turns it off, so that a new data folder reuses the slot.")
             .define(
                     KEY_CONVERTER,
                     ConfigDef.Type.STRING,
@@ -327,11 +323,10 @@ public final class WorkerConfig {
         return parsed.getString(GROUP_ID);
     }
 
-    /** Returns a mirror's settings, with those that tell it from its namesakes in other installations. */
-    Map<String, String> withInstallation(Map<String, String> mirror, String clusterId) {
+    /** Returns a mirror's settings, with {@link Mirror#CLUSTER}. */
+    Map<String, String> withCluster(Map<String, String> mirror, String clusterId) {
         Map<String, String> all = new HashMap<>(mirror);
-        all.put(Mirror.CLUSTER, clusterId + "/" + groupId());
-        all.put(Mirror.RUN_FOLDER, parsed.getString(Mirror.RUN_FOLDER));
+        all.put(Mirror.CLUSTER, parsed.getBoolean(Mirror.SLOT_PER_CLUSTER) ? clusterId + "/" + groupId() : "");
         return all;
     }
 

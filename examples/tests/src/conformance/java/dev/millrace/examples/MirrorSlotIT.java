@@ -102,14 +102,14 @@ class MirrorSlotIT {
     }
 
     @Test
-    void they_go_when_the_run_after_a_kill_lacks_the_source() throws IOException {
+    void a_run_in_a_new_folder_reuses_them_and_they_go_when_the_run_after_a_kill_lacks_the_source() throws IOException {
         try (var terminal = new Terminal(folder);
                 var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
             prepare(server);
-            try (Command killed = terminal.start("bin/millrace run replica.yaml")) {
-                awaitOrders(1);
-            }
-            assertThat(kept(server)).isNotEmpty();
+            try (Command killed = terminal.start("bin/millrace run replica.yaml --data other")) { awaitOrders(1); }
+Jdbi.create(server.url()).useHandle(shop -> shop.execute("INSERT INTO orders VALUES (2)"));
+try (Command killed = terminal.start("bin/millrace run replica.yaml")) { awaitOrders(2); }
+assertThat(kept(server)).hasSize(2);
             Files.writeString(folder.resolve("items.csv"), "id\n1\n");
             write("items: {path: items.csv}");
 

@@ -27,11 +27,11 @@ public final class Mirror {
     /** The setting that the worker adds for the task of a comparison. */
     public static final String COMPARISON = "mirror.comparison";
 
-    /** The setting in which the worker names its cluster and group. It tells a mirror from its namesakes elsewhere. */
+    /** The setting that the worker adds with the ids of its cluster and group, unless {@link #SLOT_PER_CLUSTER} is off. */
     public static final String CLUSTER = "mirror.cluster";
 
-    /** The setting that takes that role for a run, whose cluster is new after each fresh start: its data folder. Empty otherwise. */
-    public static final String RUN_FOLDER = "mirror.run.folder";
+    /** The worker's setting for whether the name of a replication slot depends on the cluster. */
+    public static final String SLOT_PER_CLUSTER = "mirror.slot.per.cluster";
 
     /** The key of the source partitions whose offsets outlast a comparison. A task stores one by a record without a topic. */
     public static final String PARTITION = "__mirror";

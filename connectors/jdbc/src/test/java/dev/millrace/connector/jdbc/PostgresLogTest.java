@@ -620,10 +620,8 @@ class PostgresLogTest extends LogFixture {
 
     @Test
     void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
-        source.set("mirror.cluster=a", "mirror.run.folder=/data");
-        run();
-        String ofRun = slot();
-        TestSource local = switchToNamesake("mirror.cluster=b", "mirror.run.folder=");
+        run(); String ofRun = slot();
+        TestSource local = switchToNamesake("mirror.cluster=b");
         run();
         stop();
         assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + ofRun));
@@ -636,10 +634,7 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
-    void a_fresh_run_in_the_same_folder_leaves_no_slot_behind() {
-        source.set("mirror.cluster=a", "mirror.run.folder=/data");
-        run();
-        switchToNamesake("mirror.cluster=b");
+    void a_run_in_a_new_folder_leaves_no_slot_behind() { run(); switchToNamesake();
         run();
 
         assertThat(slots()).containsExactly(slot());
@@ -648,7 +643,7 @@ class PostgresLogTest extends LogFixture {
     @Test
     void a_stored_slot_that_both_name_goes_on_for_the_deployment_that_has_read_it_last() {
         run();
-        TestSource local = switchToNamesake().set("mirror.run.folder=/data");
+        TestSource local = switchToNamesake();
         run();
         stop();
 

@@ -117,9 +117,7 @@ final class RunServerConfig {
     static ServerConfig of(RunOptions options, PipelinePart part, Path data, boolean untilDone) {
         Map<String, String> settings = ofProcess(options, data);
         if (options.cluster() == null) {
-            settings.put(
-                    ServerConfig.CONNECT_PREFIX + Mirror.RUN_FOLDER,
-                    data.toAbsolutePath().normalize().toString());
+            settings.put(ServerConfig.CONNECT_PREFIX + Mirror.SLOT_PER_CLUSTER, "false");
             settings.put("connect.retry.backoff.ms", Integer.toString(OWN_BROKER_RETRY_BACKOFF_MS));
             settings.put("connect.consumer.max.partition.fetch.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));
             settings.put("connect.consumer.fetch.max.bytes", Integer.toString(OWN_BROKER_FETCH_BYTES));

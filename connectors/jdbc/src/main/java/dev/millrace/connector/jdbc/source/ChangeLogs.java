@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.connect.Mirror;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
@@ -40,6 +41,6 @@ public final class ChangeLogs {
     }
 
     private static SlotOwner owner(SourceConfig config) {
-        return SlotOwner.of(config.name(), config.originalsStrings());
+        return new SlotOwner(config.name(), config.originalsStrings().getOrDefault(Mirror.CLUSTER, ""));
     }
 }

@@ -31,9 +31,9 @@ record Slot(Queries sql, String name) {
     }
 
     /**
-     * Ends the mirror's own claim, and returns whether the name is free. Leaves no lock.
+     * Terminates an earlier session of this mirror, and returns whether the name is free. Leaves no lock.
      *
-     * @param owner tells an earlier session of the same mirror, whose end the server may notice late
+     * @param owner the key of the advisory lock that the mirror's sessions hold
      */
     boolean vacate(int owner) throws SQLException {
         boolean wasOwn = !sql.rows("""
@@ -60,7 +60,11 @@ record Slot(Queries sql, String name) {
         return reason.isEmpty() ? null : "the replication slot " + name + " " + reason;
     }
 
-    /** Returns the setting or cause for which the server has given the slot up; else empty text. Before version 17, there is one cause. */
+    boolean isReadBeyond(long lsn) throws SQLException {
+        return sql.holds("? IN (SELECT slot_name FROM pg_replication_slots WHERE confirmed_flush_lsn - '0/0' > ?)", name, lsn);
+    }
+
+    /** Returns why the server has invalidated the slot, or empty text. Servers before version 17 don't report the cause. */
     String invalidation() throws SQLException {
         return sql.value("""
                 SELECT CASE COALESCE(cause, 'wal_removed') WHEN 'wal_removed' THEN 'max_slot_wal_keep_size'

@@ -30,10 +30,12 @@ public final class SlotRelease {
                     "? IN (SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication)",
                     name)) {
                 var slot = new Slot(sql.withLocalSettings(), name);
-                if (slot.vacate(position.get(PostgresLog.OWNER) instanceof Number owner ? owner.intValue() : -1)) {
+                // Runs share a name, so another mirror may have taken the slot over.
+boolean isTakenOver = mirror.cluster().isEmpty() && position.get(PostgresLog.LSN) instanceof Number lsn && slot.isReadBeyond(lsn.longValue());
+if (!isTakenOver && slot.vacate(position.get(PostgresLog.OWNER) instanceof Number owner ? owner.intValue() : -1)) {
                     drop(slot, mirror.publication(slot.sql(), name), lines);
                 } else {
-                    lines.add("kept the replication slot " + name + ", which another mirror reads");
+                    lines.add("kept the replication slot " + name + ", which another mirror reads; if that one is gone, run: " + Slot.removal(name));
                 }
             }
             lines.addAll(Requirements.unreadSlots(sql, mirror.prefix(), name));
