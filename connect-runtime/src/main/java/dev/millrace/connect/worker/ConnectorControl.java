@@ -56,7 +56,7 @@ record ConnectorControl(ConnectWorker connect) {
     }
 
     String resetOffsets(String name) {
-        // Only the offsets may know the name of a mirror's slot.
+        // The offsets hold the name of a mirror's slot, so the slot is dropped first.
         MirrorRelease.tryRelease(connect, name, stopped(name).config(), logged -> {});
         return connect.worker().offsetRequests().reset(name, stopped(name).config());
     }

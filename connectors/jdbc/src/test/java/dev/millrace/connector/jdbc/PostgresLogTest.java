@@ -653,21 +653,36 @@ class PostgresLogTest extends LogFixture {
         assertThat(words(run())).isEqualTo("-1");
     }
 
-    @Test
-    void a_publication_that_another_user_has_prepared_serves_each_installation_and_stays() {
+    @ParameterizedTest
+@ValueSource(strings = {"alter table t owner to ROLE; grant create on database DB to ROLE",
+"alter publication PUB owner to ROLE; grant create on database DB to ROLE", "alter publication PUB owner to ROLE; alter table t owner to ROLE"})
+void a_publication_that_another_role_has_prepared_serves_each_cluster_and_stays(String rights) {
         run();
         String common = slot();
-        switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(newRole("etl", "replication")));
+        String etl = newRole("etl", "replication");
+switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(etl));
+sql(rights.replace("ROLE", etl).replace("PUB", common).replace("DB", value("current_database()")));
         sql("select pg_drop_replication_slot('" + common + "')");
 
         assertThat(words(after("delete from t"))).isEqualTo("-1");
         assertThat(release(source))
                 .containsExactly(
                         "dropped the replication slot " + slot(),
-                        "kept the publication " + common + ", which belongs to postgres");
+                        "kept the publication " + common + ", which another role has prepared");
     }
 
-    /** Runs the statements of the last warning that has these words. */
+    @Test
+void a_publication_for_all_tables_gets_statements_that_replace_it() {
+run(); stop();
+sql("drop publication " + slot(), "create publication " + slot() + " for all tables with (publish_via_partition_root)");
+source.set("connection.url=" + urlOf(newRole("etl", "replication")));
+compare();
+
+followAdvice("as their owner", "postgres");
+assertThat(words(after("delete from t"))).isEqualTo("-1");
+}
+
+/** Runs the statements of the last warning that has these words. */
     private void followAdvice(String words, String role) {
         List<String> lines =
                 warnings.lines().stream().filter(line -> line.contains(words)).toList();

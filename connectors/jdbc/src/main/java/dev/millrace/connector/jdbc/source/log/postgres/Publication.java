@@ -85,6 +85,7 @@ final class Publication {
 
     private final Queries sql;
     final String name;
+private final boolean isReadOnly;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
@@ -93,15 +94,15 @@ final class Publication {
     /** Whether a table was locked, as by VACUUM, when it should enter or leave. */
     private boolean isUnfinished;
 
-    Publication(Queries sql, String name) {
+    Publication(Queries sql, String name, boolean isReadOnly) {
         this.sql = sql;
-        this.name = name;
+        this.name = name; this.isReadOnly = isReadOnly;
     }
 
-    /** Returns a text that changes with its options; empty unless it exists and sends all changes. */
+    /** Returns a text that changes with its options; empty unless it exists, lists its tables, and sends all their changes. */
     String version() throws SQLException {
         return sql.value(
-                "SELECT concat(oid, '.', xmin) FROM pg_publication WHERE pubname = ? AND pubinsert AND pubupdate AND pubdelete AND pubtruncate AND pubviaroot",
+                "SELECT concat(oid, '.', xmin) FROM pg_publication WHERE pubname = ? AND pubinsert AND pubupdate AND pubdelete AND pubtruncate AND pubviaroot AND NOT puballtables",
                 name);
     }
 
@@ -253,8 +254,16 @@ final class Publication {
     }
 
     private boolean isOwn() throws SQLException {
-        return sql.holds(
+        return !isReadOnly && sql.holds(
                 "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))", name);
+    }
+
+    /** Returns whether it belongs to another role, or the user lacks the rights to make it again. */
+    boolean isPrepared() throws SQLException {
+        return sql.holds("""
+                EXISTS (SELECT 1 FROM pg_publication b LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid LEFT JOIN pg_class c ON c.oid = r.prrelid
+                    WHERE pubname = ? AND NOT (pg_has_role(pubowner, 'USAGE') AND pg_has_role(relowner, 'USAGE')
+                        AND has_database_privilege(current_database(), 'CREATE')))""", name);
     }
 
     /** Returns the role that owns it; empty text if it does not exist. */

@@ -37,12 +37,10 @@ public record SlotOwner(String connector, String cluster) {
         return stored == null || sql.holds(isElsewhere, stored) ? firstName(sql) : stored;
     }
 
-    /** Returns a slot's publication. One that another user has made under the name without an installation serves too, and is only read. */
+    /** Returns the publication with the slot's name. If there is none, one that was prepared for the pipeline's runs serves too. */
     Publication publication(Queries sql, String slot) throws SQLException {
-        String common = new SlotOwner(connector, "").firstName(sql);
-        boolean isPrepared = sql.holds("""
-                EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND NOT pg_has_role(pubowner, 'USAGE'))
-                    AND NOT EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ?)""", common, slot);
-        return new Publication(sql, isPrepared ? common : slot);
+        var own = new Publication(sql, slot, false);
+        var common = new Publication(sql, new SlotOwner(connector, "").firstName(sql), true);
+        return own.owner().isEmpty() && common.isPrepared() ? common : own;
     }
 }

@@ -51,10 +51,9 @@ if (!isTakenOver && slot.vacate(position.get(PostgresLog.OWNER) instanceof Numbe
         if (slot.drop()) {
             lines.add("dropped the replication slot " + slot.name());
         }
-        if (publication.drop()) {
-            lines.add("dropped the publication " + publication.name);
-        } else if (!publication.owner().isEmpty()) {
-            lines.add("kept the publication " + publication.name + ", which belongs to " + publication.owner());
+        if (publication.isPrepared()) {
+lines.add("kept the publication " + publication.name + ", which another role has prepared");
+} else if (publication.drop()) { lines.add("dropped the publication " + publication.name);
         }
     }
 }
