@@ -112,4 +112,27 @@ class VerifyIT {
             }
         }
     }
+
+@Test
+void neither_a_repair_nor_a_reload_deletes_the_rows_that_row_level_security_has_hidden() throws IOException {
+String source = PostgresServer.newDatabase();
+String target = "jdbc:sqlite:" + folder.resolve("copy.db");
+Sql.execute(source, "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE ROLE verifier LOGIN; GRANT SELECT ON t TO verifier");
+Files.writeString(folder.resolve("shop.yaml"), """
+                name: shop
+                sources:
+                  db: {url: "%s", mirror: true}
+                sinks:
+                  copy: {url: "%s"}
+                """.formatted(source.replace("user=postgres", "user=verifier"), target));
+try (var terminal = new Terminal(folder)) {
+terminal.run("bin/millrace run shop.yaml");
+Sql.execute(source, "ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY one ON t USING (id = 1)");
+
+for (String command : List.of("verify shop.yaml --repair", "reload shop.yaml")) {
+assertThat(terminal.start("bin/millrace " + command + " --yes" + Terminal.FREE_PORTS).output(1)).contains("row-level security now applies to db.t");
+}
+assertThat(Sql.rows(target, "SELECT * FROM t")).hasSize(2);
+}
+}
 }

@@ -1,5 +1,7 @@
 package dev.millrace.connect.worker.verify;
 
+import dev.millrace.connect.worker.ConnectWorker;
+import java.util.HashMap;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.Converters;
@@ -73,7 +75,20 @@ public final class OpenSource {
         }
     }
 
-    boolean keepsSchemas() {
+    /** Calls {@link RereadableSource#requireSentRowsVisible} for a mirror. */
+public static void requireSentRowsVisible(ConnectWorker worker, String name) {
+Map<String, String> stored = worker.config(name); if (!Mirror.isEnabled(stored)) { return; }
+Plugin plugin = worker.worker().plugins().connector(stored);
+Map<@Nullable Object, @Nullable Object> offsets = new HashMap<>();
+worker.offsets(name).offsets().forEach(entry -> offsets.put(entry.partition(), entry.offset()));
+try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
+if (plugin.newInstance(Connector.class) instanceof RereadableSource connector) {
+connector.requireSentRowsVisible(FormerSettings.renamed(plugin, worker.worker().secrets().resolve(stored)), offsets);
+}
+}
+}
+
+boolean keepsSchemas() {
         return keepsSchemas;
     }
 

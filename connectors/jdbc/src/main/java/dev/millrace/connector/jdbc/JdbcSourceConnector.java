@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.jdbc.source.RowSecurity;
 import dev.millrace.connector.jdbc.source.ChangeLogs;
 import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
@@ -94,7 +95,12 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
         return new SourceConfig(translation.apply(settings)).toReadOnce(settings);
     }
 
-    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
+    @Override
+public void requireSentRowsVisible(Map<String, String> settings, Map<?, ?> offsets) {
+RowSecurity.checkAll(new SourceConfig(translation.apply(settings)), offsets);
+}
+
+/** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
     public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         var config = new SourceConfig(translation.apply(settings));
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());

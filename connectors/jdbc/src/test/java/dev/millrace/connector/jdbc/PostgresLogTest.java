@@ -558,7 +558,7 @@ class PostgresLogTest extends LogFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"table.whitelist=t", "table.whitelist=shown", "query=select * from t"})
-    void row_level_security_that_is_turned_on_later_fails_a_comparison_until_it_is_accepted(String selection) {
+    void row_level_security_that_is_turned_on_later_fails_a_comparison_and_a_rereading_until_it_is_accepted(String selection) {
         String reader = newRole("reader", "");
         sql("create view shown as select * from t", "alter view shown owner to " + reader);
         source.set("connection.url=" + urlOf(reader), "mirror.log=false", "topic.prefix=shop", selection);
@@ -566,7 +566,9 @@ class PostgresLogTest extends LogFixture {
 
         sql("alter table t enable row level security");
         assertThatThrownBy(this::compare).hasMessageContaining("row-level security now applies");
-        source.set("row.security.accept=true");
+        var connector = new JdbcSourceConnector();
+assertThatThrownBy(() -> connector.requireSentRowsVisible(source.settings, source.offsets)).hasMessageContaining("row-level security now applies to shop");
+source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.settings, source.offsets);
         assertThat(compare()).isEmpty();
     }
 
@@ -577,8 +579,7 @@ class PostgresLogTest extends LogFixture {
                 "insert into t values (2, 'b')",
                 "alter table t enable row level security",
                 "create policy one on t using (id = 1)");
-        assertThat(List.of(compare(), compare())).containsOnly("1=a");
-        sql("create policy every on t using (true)");
+        assertThat(List.of(compare(), compare())).containsOnly("1=a"); new JdbcSourceConnector().requireSentRowsVisible(source.settings, source.offsets); sql("create policy every on t using (true)");
         assertThat(compare()).isEqualTo("1=a 2=b");
 
         sql("alter policy every on t to postgres");

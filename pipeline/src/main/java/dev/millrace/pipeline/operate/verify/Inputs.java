@@ -31,14 +31,15 @@ final class Inputs {
     /** So many bad records of a topic are remembered, to forget those that a later record replaces. */
     private static final int BAD_KEYS_MAX = 1_000;
 
-    private final RunningWorker worker;
+    private final ConnectWorker connect;
+private final RunningWorker worker;
     private final DeployedPipeline pipeline;
     private final Pulse pulse;
     private final TableCheck descriptions;
     private final Map<String, Optional<OpenSource>> sources = new HashMap<>();
 
     Inputs(ConnectWorker worker, DeployedPipeline pipeline, Pulse pulse) {
-        this.worker = worker.worker();
+        this.connect = worker; this.worker = worker.worker();
         this.pipeline = pipeline;
         this.pulse = pulse;
         this.descriptions = new TableCheck(worker.settings(), this.worker.plugins(), this.worker.secrets());
@@ -86,7 +87,7 @@ final class Inputs {
             OpenSource open = open(source.getKey()).orElseThrow();
             try {
                 var delivery = new Delivery(open, source.getValue(), rows);
-                open.read(delivery);
+                open.read(delivery); OpenSource.requireSentRowsVisible(connect, source.getKey().connector());
                 if (!Collections.disjoint(
                         delivery.byTopic.keySet(), source.getKey().wiring().deadLetters())) {
                     source.getValue()

@@ -11,4 +11,12 @@ public interface RereadableSource {
      * changes nothing. Empty if those would not be the rows that the connector's targets must have.
      */
     Optional<Map<String, String>> settingsToReread(Map<String, String> settings);
+
+    /**
+     * Checks that a new reading would not take hidden rows for deleted ones, as after a change of the user's rights.
+     *
+     * @param offsets the connector's committed offsets
+     * @throws org.apache.kafka.connect.errors.ConnectException if the source hides rows that the connector has sent
+     */
+    default void requireSentRowsVisible(Map<String, String> settings, Map<?, ?> offsets) {}
 }
