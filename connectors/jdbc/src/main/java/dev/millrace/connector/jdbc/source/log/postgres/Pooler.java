@@ -10,8 +10,11 @@ import java.sql.SQLTransientException;
 import java.util.Map;
 import org.postgresql.PGConnection;
 
-/** Finds a pooler, such as PgBouncer, in whose pool a mirror would wait for its own connections. */
+/** Detects a pooler such as PgBouncer. If its pool is too small, the mirror would wait for connections that it holds itself. */
 final class Pooler {
+
+    /** A full pool never answers, and a loaded server may take seconds for a login. */
+    private static final String TIMEOUT_SECONDS = "10";
 
     private Pooler() {}
 
@@ -27,10 +30,10 @@ final class Pooler {
     /**
      * Checks that one more connection gets an answer.
      *
-     * @param hasWorked whether a full pool is likely to pass
+     * @param hasWorked whether the mirror has read the log before, and so retries and keeps its slot
      */
     static void requireRoom(ConnectionConfig config, boolean hasWorked) throws SQLException, NoLogException {
-        try (Connection probe = Database.open(config, Map.of("socketTimeout", "3"))) {
+        try (Connection probe = Database.open(config, Map.of("socketTimeout", TIMEOUT_SECONDS))) {
             new Queries(probe).run("SELECT 1");
         } catch (SQLException e) {
             if (!(e.getCause() instanceof SocketTimeoutException)) {
