@@ -113,26 +113,36 @@ class VerifyIT {
         }
     }
 
-@Test
-void neither_a_repair_nor_a_reload_deletes_the_rows_that_row_level_security_has_hidden() throws IOException {
-String source = PostgresServer.newDatabase();
-String target = "jdbc:sqlite:" + folder.resolve("copy.db");
-Sql.execute(source, "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE ROLE verifier LOGIN; GRANT SELECT ON t TO verifier");
-Files.writeString(folder.resolve("shop.yaml"), """
+    @Test
+    void neither_a_repair_nor_a_reload_deletes_the_rows_that_row_level_security_has_hidden() throws IOException {
+        String source = PostgresServer.newDatabase();
+        String target = PostgresServer.newDatabase();
+        Sql.execute(
+                source,
+                "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE ROLE verifier LOGIN; GRANT SELECT ON t TO verifier");
+        Files.writeString(
+                folder.resolve("shop.yaml"), """
                 name: shop
                 sources:
-                  db: {url: "%s", mirror: true}
+                  db: {url: "%s", mirror: true, follow: true, every: 1s}
                 sinks:
                   copy: {url: "%s"}
                 """.formatted(source.replace("user=postgres", "user=verifier"), target));
-try (var terminal = new Terminal(folder)) {
-terminal.run("bin/millrace run shop.yaml");
-Sql.execute(source, "ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY one ON t USING (id = 1)");
+        try (var terminal = new Terminal(folder)) {
+            var nodes = new PipelineNodes(terminal, "shop.yaml", 1);
+            await().ignoreExceptions()
+                    .until(() -> Sql.rows(target, "SELECT * FROM t").size() == 3);
+            // A deletion arrives only after a whole comparison.
+            Sql.execute(source, "DELETE FROM t WHERE id = 3");
+            await().until(() -> Sql.rows(target, "SELECT * FROM t").size() == 2);
+            Sql.execute(source, "ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY one ON t USING (id = 1)");
 
-for (String command : List.of("verify shop.yaml --repair", "reload shop.yaml")) {
-assertThat(terminal.start("bin/millrace " + command + " --yes" + Terminal.FREE_PORTS).output(1)).contains("row-level security now applies to db.t");
-}
-assertThat(Sql.rows(target, "SELECT * FROM t")).hasSize(2);
-}
-}
+            for (String command : List.of("verify shop --repair", "reload shop")) {
+                assertThat(terminal.start("bin/millrace " + command + " --yes" + nodes.url(0))
+                                .output(1))
+                        .contains("row-level security now applies to db.t");
+            }
+            assertThat(Sql.rows(target, "SELECT * FROM t")).hasSize(2);
+        }
+    }
 }
