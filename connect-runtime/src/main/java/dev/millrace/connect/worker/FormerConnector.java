@@ -24,7 +24,7 @@ public final class FormerConnector {
         return results;
     }
 
-    /** Follows {@link #releaseSource}, since the offsets name a mirror's slot. */
+    /** Call {@link #releaseSource} first, since the offsets name a mirror's slot. */
     public static void resetSource(ConnectWorker worker, String name, Map<String, String> config) {
         worker.worker().offsetRequests().reset(name, config);
     }

@@ -66,7 +66,11 @@ public final class WorkerConfig {
                     Importance.HIGH,
                     "Name of the group of workers.")
             .define(
-                    Mirror.SLOT_PER_CLUSTER, ConfigDef.Type.BOOLEAN, true, Importance.LOW, "Whether mirrors name their replication slots after this cluster. `millrace run` turns it off, so that a new data folder reuses the slot.")
+                    Mirror.SLOT_PER_CLUSTER,
+                    ConfigDef.Type.BOOLEAN,
+                    true,
+                    Importance.LOW,
+                    "Whether mirrors name their replication slots after this cluster. `millrace run` turns it off, so that a new data folder reuses the slot.")
             .define(
                     KEY_CONVERTER,
                     ConfigDef.Type.STRING,

@@ -106,10 +106,14 @@ class MirrorSlotIT {
         try (var terminal = new Terminal(folder);
                 var server = new PostgresSource(terminal, PostgresSource.RELEASE_15)) {
             prepare(server);
-            try (Command killed = terminal.start("bin/millrace run replica.yaml --data other")) { awaitOrders(1); }
-Jdbi.create(server.url()).useHandle(shop -> shop.execute("INSERT INTO orders VALUES (2)"));
-try (Command killed = terminal.start("bin/millrace run replica.yaml")) { awaitOrders(2); }
-assertThat(kept(server)).hasSize(2);
+            try (Command killed = terminal.start("bin/millrace run replica.yaml --data other")) {
+                awaitOrders(1);
+            }
+            Jdbi.create(server.url()).useHandle(shop -> shop.execute("INSERT INTO orders VALUES (2)"));
+            try (Command killed = terminal.start("bin/millrace run replica.yaml")) {
+                awaitOrders(2);
+            }
+            assertThat(kept(server)).hasSize(2);
             Files.writeString(folder.resolve("items.csv"), "id\n1\n");
             write("items: {path: items.csv}");
 

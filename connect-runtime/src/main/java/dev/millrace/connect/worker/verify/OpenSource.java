@@ -1,19 +1,19 @@
 package dev.millrace.connect.worker.verify;
 
-import dev.millrace.connect.worker.ConnectWorker;
-import java.util.HashMap;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.connect.worker.preview.DetachedSource;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.RereadableSource;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,19 +76,23 @@ public final class OpenSource {
     }
 
     /** Calls {@link RereadableSource#requireSentRowsVisible} for a mirror. */
-public static void requireSentRowsVisible(ConnectWorker worker, String name) {
-Map<String, String> stored = worker.config(name); if (!Mirror.isEnabled(stored)) { return; }
-Plugin plugin = worker.worker().plugins().connector(stored);
-Map<@Nullable Object, @Nullable Object> offsets = new HashMap<>();
-worker.offsets(name).offsets().forEach(entry -> offsets.put(entry.partition(), entry.offset()));
-try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
-if (plugin.newInstance(Connector.class) instanceof RereadableSource connector) {
-connector.requireSentRowsVisible(FormerSettings.renamed(plugin, worker.worker().secrets().resolve(stored)), offsets);
-}
-}
-}
+    public static void requireSentRowsVisible(ConnectWorker worker, String name) {
+        Map<String, String> stored = worker.config(name);
+        if (!Mirror.isEnabled(stored)) {
+            return;
+        }
+        Plugin plugin = worker.worker().plugins().connector(stored);
+        Map<@Nullable Object, @Nullable Object> offsets = new HashMap<>();
+        worker.offsets(name).offsets().forEach(entry -> offsets.put(entry.partition(), entry.offset()));
+        try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
+            if (plugin.newInstance(Connector.class) instanceof RereadableSource connector) {
+                connector.requireSentRowsVisible(
+                        FormerSettings.renamed(plugin, worker.worker().secrets().resolve(stored)), offsets);
+            }
+        }
+    }
 
-boolean keepsSchemas() {
+    boolean keepsSchemas() {
         return keepsSchemas;
     }
 

@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.source.RowSecurity;
 import dev.millrace.connector.jdbc.source.ChangeLogs;
 import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
+import dev.millrace.connector.jdbc.source.RowSecurity;
 import dev.millrace.connector.jdbc.source.SourceConfig;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
@@ -96,11 +96,11 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
     }
 
     @Override
-public void requireSentRowsVisible(Map<String, String> settings, Map<?, ?> offsets) {
-RowSecurity.checkAll(new SourceConfig(translation.apply(settings)), offsets);
-}
+    public void requireSentRowsVisible(Map<String, String> settings, Map<?, ?> offsets) {
+        RowSecurity.checkAll(new SourceConfig(translation.apply(settings)), offsets);
+    }
 
-/** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
+    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
     public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
         var config = new SourceConfig(translation.apply(settings));
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());

@@ -558,7 +558,8 @@ class PostgresLogTest extends LogFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"table.whitelist=t", "table.whitelist=shown", "query=select * from t"})
-    void row_level_security_that_is_turned_on_later_fails_a_comparison_and_a_rereading_until_it_is_accepted(String selection) {
+    void row_level_security_that_is_turned_on_later_fails_a_comparison_and_a_rereading_until_it_is_accepted(
+            String selection) {
         String reader = newRole("reader", "");
         sql("create view shown as select * from t", "alter view shown owner to " + reader);
         source.set("connection.url=" + urlOf(reader), "mirror.log=false", "topic.prefix=shop", selection);
@@ -567,8 +568,10 @@ class PostgresLogTest extends LogFixture {
         sql("alter table t enable row level security");
         assertThatThrownBy(this::compare).hasMessageContaining("row-level security now applies");
         var connector = new JdbcSourceConnector();
-assertThatThrownBy(() -> connector.requireSentRowsVisible(source.settings, source.offsets)).hasMessageContaining("row-level security now applies to shop");
-source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.settings, source.offsets);
+        assertThatThrownBy(() -> connector.requireSentRowsVisible(source.settings, source.offsets))
+                .hasMessageContaining("row-level security now applies to shop");
+        source.set("row.security.accept=true");
+        connector.requireSentRowsVisible(source.settings, source.offsets);
         assertThat(compare()).isEmpty();
     }
 
@@ -579,7 +582,9 @@ source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.
                 "insert into t values (2, 'b')",
                 "alter table t enable row level security",
                 "create policy one on t using (id = 1)");
-        assertThat(List.of(compare(), compare())).containsOnly("1=a"); new JdbcSourceConnector().requireSentRowsVisible(source.settings, source.offsets); sql("create policy every on t using (true)");
+        assertThat(List.of(compare(), compare())).containsOnly("1=a");
+        new JdbcSourceConnector().requireSentRowsVisible(source.settings, source.offsets);
+        sql("create policy every on t using (true)");
         assertThat(compare()).isEqualTo("1=a 2=b");
 
         sql("alter policy every on t to postgres");
@@ -621,7 +626,8 @@ source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.
 
     @Test
     void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
-        run(); String ofRun = slot();
+        run();
+        String ofRun = slot();
         TestSource local = switchToNamesake("mirror.cluster=b");
         run();
         stop();
@@ -635,7 +641,9 @@ source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.
     }
 
     @Test
-    void a_run_in_a_new_folder_leaves_no_slot_behind() { run(); switchToNamesake();
+    void a_run_in_a_new_folder_leaves_no_slot_behind() {
+        run();
+        switchToNamesake();
         run();
 
         assertThat(slots()).containsExactly(slot());
@@ -655,14 +663,18 @@ source.set("row.security.accept=true"); connector.requireSentRowsVisible(source.
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"alter table t owner to ROLE; grant create on database DB to ROLE",
-"alter publication PUB owner to ROLE; grant create on database DB to ROLE", "alter publication PUB owner to ROLE; alter table t owner to ROLE"})
-void a_publication_that_another_role_has_prepared_serves_each_cluster_and_stays(String rights) {
+    @ValueSource(
+            strings = {
+                "alter table t owner to ROLE; grant create on database DB to ROLE",
+                "alter publication PUB owner to ROLE; grant create on database DB to ROLE",
+                "alter publication PUB owner to ROLE; alter table t owner to ROLE"
+            })
+    void a_publication_that_another_role_has_prepared_serves_each_cluster_and_stays(String rights) {
         run();
         String common = slot();
         String etl = newRole("etl", "replication");
-switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(etl));
-sql(rights.replace("ROLE", etl).replace("PUB", common).replace("DB", value("current_database()")));
+        switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(etl));
+        sql(rights.replace("ROLE", etl).replace("PUB", common).replace("DB", value("current_database()")));
         sql("select pg_drop_replication_slot('" + common + "')");
 
         assertThat(words(after("delete from t"))).isEqualTo("-1");
@@ -673,17 +685,20 @@ sql(rights.replace("ROLE", etl).replace("PUB", common).replace("DB", value("curr
     }
 
     @Test
-void a_publication_for_all_tables_gets_statements_that_replace_it() {
-run(); stop();
-sql("drop publication " + slot(), "create publication " + slot() + " for all tables with (publish_via_partition_root)");
-source.set("connection.url=" + urlOf(newRole("etl", "replication")));
-compare();
+    void a_publication_for_all_tables_gets_statements_that_replace_it() {
+        run();
+        stop();
+        sql(
+                "drop publication " + slot(),
+                "create publication " + slot() + " for all tables with (publish_via_partition_root)");
+        source.set("connection.url=" + urlOf(newRole("etl", "replication")));
+        compare();
 
-followAdvice("as their owner", "postgres");
-assertThat(words(after("delete from t"))).isEqualTo("-1");
-}
+        followAdvice("as their owner", "postgres");
+        assertThat(words(after("delete from t"))).isEqualTo("-1");
+    }
 
-/** Runs the statements of the last warning that has these words. */
+    /** Runs the statements of the last warning that has these words. */
     private void followAdvice(String words, String role) {
         List<String> lines =
                 warnings.lines().stream().filter(line -> line.contains(words)).toList();

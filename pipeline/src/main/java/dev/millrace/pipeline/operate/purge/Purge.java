@@ -120,7 +120,7 @@ public final class Purge implements Operation {
                     .forEach(notes::add);
         }
 
-        /** Releases the mirrors first, since the rollout would not report what it drops. Its warnings about slots are then known. */
+        /** Releases the mirrors first, since the rollout would not report what it drops. */
         private void delete(List<String> present) throws InterruptedException {
             context.progress("deleting " + Plural.of(present.size(), "part"));
             remains.parts().stream()

@@ -1,10 +1,10 @@
 package dev.millrace.pipeline.operate.reload;
 
-import dev.millrace.connect.worker.verify.OpenSource;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.verify.OpenSource;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
@@ -63,7 +63,8 @@ public final class Reload implements Operation {
         List<SourceReset> resets = new ArrayList<>();
         for (SourceTables tables : sources) {
             Set<String> topics = selected(request, tables, begun.contains(tables.source.connector()));
-            if (!topics.isEmpty() || request.tables().isEmpty()) { OpenSource.requireSentRowsVisible(worker, tables.source.connector());
+            if (!topics.isEmpty() || request.tables().isEmpty()) {
+                OpenSource.requireSentRowsVisible(worker, tables.source.connector());
                 resets.add(
                         Mirror.isEnabled(tables.source.config())
                                 ? ofMirror(worker, pipeline, tables, topics)

@@ -32,14 +32,15 @@ final class Inputs {
     private static final int BAD_KEYS_MAX = 1_000;
 
     private final ConnectWorker connect;
-private final RunningWorker worker;
+    private final RunningWorker worker;
     private final DeployedPipeline pipeline;
     private final Pulse pulse;
     private final TableCheck descriptions;
     private final Map<String, Optional<OpenSource>> sources = new HashMap<>();
 
     Inputs(ConnectWorker worker, DeployedPipeline pipeline, Pulse pulse) {
-        this.connect = worker; this.worker = worker.worker();
+        this.connect = worker;
+        this.worker = worker.worker();
         this.pipeline = pipeline;
         this.pulse = pulse;
         this.descriptions = new TableCheck(worker.settings(), this.worker.plugins(), this.worker.secrets());
@@ -87,7 +88,8 @@ private final RunningWorker worker;
             OpenSource open = open(source.getKey()).orElseThrow();
             try {
                 var delivery = new Delivery(open, source.getValue(), rows);
-                open.read(delivery); OpenSource.requireSentRowsVisible(connect, source.getKey().connector());
+                open.read(delivery);
+                OpenSource.requireSentRowsVisible(connect, source.getKey().connector());
                 if (!Collections.disjoint(
                         delivery.byTopic.keySet(), source.getKey().wiring().deadLetters())) {
                     source.getValue()

@@ -156,14 +156,16 @@ class MirrorOperationTest {
         assertThat(second.connectWorker().connectors()).doesNotContain("left");
     }
 
-@Test
-void a_reset_of_the_offsets_releases_the_slot_unless_it_is_refused() throws Exception {
-apply("reset", "db://a/shop", 0);
-assertThat(call(second, "DELETE", "/connectors/reset/offsets").statusCode()).isEqualTo(400);
-assertThat(SlotSource.released).isEmpty();
-run(second, "stop", "reset");
+    @Test
+    void a_reset_of_the_offsets_releases_the_slot_unless_it_is_refused() throws Exception {
+        apply("reset", "db://a/shop", 0);
+        assertThat(call(second, "DELETE", "/connectors/reset/offsets").statusCode())
+                .isEqualTo(400);
+        assertThat(SlotSource.released).isEmpty();
+        run(second, "stop", "reset");
 
-assertThat(call(second, "DELETE", "/connectors/reset/offsets").statusCode()).isEqualTo(200);
-assertThat(SlotSource.released).containsExactly("db://a/shop");
-}
+        assertThat(call(second, "DELETE", "/connectors/reset/offsets").statusCode())
+                .isEqualTo(200);
+        assertThat(SlotSource.released).containsExactly("db://a/shop");
+    }
 }

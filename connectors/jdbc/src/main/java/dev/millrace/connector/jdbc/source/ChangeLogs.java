@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
@@ -9,6 +8,7 @@ import dev.millrace.connector.jdbc.source.log.postgres.SlotRelease;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.MySqlDialect;
 import dev.millrace.connector.jdbc.sql.PostgresDialect;
+import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

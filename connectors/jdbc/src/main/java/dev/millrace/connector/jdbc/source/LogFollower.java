@@ -136,7 +136,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
         List<String> snapshot = List.of();
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {
-            // A load holds the log back, so the next one would lose it too. Muted tables are read while it goes on.
+            // The log is not read during a first load, so it would expire again. Muted tables are loaded while the log
+            // is read.
             boolean loadTookTooLong = loss != null
                     && tables.all().stream().anyMatch(table -> table.state == State.UNLOADED)
                     && log.hasExpired();

@@ -1,20 +1,19 @@
 package dev.millrace.connector.jdbc.source;
 
-import org.jdbi.v3.core.JdbiException;
-import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.jdbc.database.Database;
-import java.util.function.Supplier;
-import java.util.TreeMap;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jdbi.v3.core.JdbiException;
 
 /** Keeps a mirror from deleting the rows that row-level security has begun to hide. An offset marks each topic whose rows were all visible. */
 public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Consumer<List<SourceRecord>> batches) {
@@ -42,30 +41,43 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
         }
     }
 
-/** Checks all relations of a mirror, for a reading outside its task. */
-public static void checkAll(SourceConfig config, Map<?, ?> offsets) {
-if (!offsets.containsValue(ALL_ROWS) || config.getBoolean(SourceSettings.ACCEPT_ROW_SECURITY)) { return; }
-Database database = Database.connect(config.connection);
-try (database) {
-Relations relations = config.relationsOf(database);
-if (relations.session().dialect().refusePoliciesQuery() == null) { return; }
-byTopic(config, relations).forEach((topic, relation) -> {
-if (ALL_ROWS.equals(offsets.get(partition(topic))) && relations.isRestricted(relation.get())) { throw refusal(topic); }
-});
-} catch (JdbiException e) { throw database.failed("the database can't be read: ", e); }
-}
+    /** Checks all relations of a mirror, for a reading outside its task. */
+    public static void checkAll(SourceConfig config, Map<?, ?> offsets) {
+        if (!offsets.containsValue(ALL_ROWS) || config.getBoolean(SourceSettings.ACCEPT_ROW_SECURITY)) {
+            return;
+        }
+        Database database = Database.connect(config.connection);
+        try (database) {
+            Relations relations = config.relationsOf(database);
+            if (relations.session().dialect().refusePoliciesQuery() == null) {
+                return;
+            }
+            byTopic(config, relations).forEach((topic, relation) -> {
+                if (ALL_ROWS.equals(offsets.get(partition(topic))) && relations.isRestricted(relation.get())) {
+                    throw refusal(topic);
+                }
+            });
+        } catch (JdbiException e) {
+            throw database.failed("the database can't be read: ", e);
+        }
+    }
 
-private static Map<String, Supplier<Relation>> byTopic(SourceConfig config, Relations relations) {
-String query = config.query;
-if (query != null) { return Map.of(config.topics.ofQuery().name(), () -> relations.ofQuery(query)); }
-var selection = new Inheritance(config, relations, config.listTables(relations), table -> false);
-Map<String, Supplier<Relation>> found = new TreeMap<>();
-config.topics.of(selection.tables(), config.tables).forEach((table, topic) -> found.put(topic.name(), () -> selection.relationOf(table)));
-return found;
-}
+    private static Map<String, Supplier<Relation>> byTopic(SourceConfig config, Relations relations) {
+        String query = config.query;
+        if (query != null) {
+            return Map.of(config.topics.ofQuery().name(), () -> relations.ofQuery(query));
+        }
+        var selection = new Inheritance(config, relations, config.listTables(relations), table -> false);
+        Map<String, Supplier<Relation>> found = new TreeMap<>();
+        config.topics
+                .of(selection.tables(), config.tables)
+                .forEach((table, topic) -> found.put(topic.name(), () -> selection.relationOf(table)));
+        return found;
+    }
 
-private static ConnectException refusal(String subject) {
-return new ConnectException("row-level security now applies to " + subject + ", and the mirror would delete the hidden rows from its targets;"
-+ " connect as a user with BYPASSRLS, or set row.security.accept=true");
-}
+    private static ConnectException refusal(String subject) {
+        return new ConnectException("row-level security now applies to " + subject
+                + ", and the mirror would delete the hidden rows from its targets;"
+                + " connect as a user with BYPASSRLS, or set row.security.accept=true");
+    }
 }

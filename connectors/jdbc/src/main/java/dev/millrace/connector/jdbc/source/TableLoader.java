@@ -111,7 +111,7 @@ final class TableLoader implements AutoCloseable {
         for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
             scan.step();
         }
-        session.beginWith(List.of()); // The present policies have applied, also in an older snapshot.
+        session.beginWith(List.of()); // Leaves the snapshot: its queries obey the present policies.
         security.check(open, records.planner().relation(), records.topic().name());
         boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
         if (isEmpty

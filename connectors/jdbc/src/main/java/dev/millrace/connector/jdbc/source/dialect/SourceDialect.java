@@ -153,8 +153,8 @@ public interface SourceDialect {
     }
 
     /**
-     * Returns a query after which its transaction fails with the state 42501 where policies would filter rows; or null. It takes schema
-     * and name of a table, and has no row if no policy can hide rows of that table.
+     * Returns a query that makes later queries of its transaction fail with SQLSTATE 42501 if policies would filter them; or null.
+     * Its parameters are a table's schema and name. It returns no row if no policy can hide rows of that table.
      */
     default @Nullable String refusePoliciesQuery() {
         return null;

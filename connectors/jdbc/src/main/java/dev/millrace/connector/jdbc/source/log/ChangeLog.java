@@ -37,7 +37,7 @@ public interface ChangeLog extends AutoCloseable {
     @Nullable
     String resume() throws SQLException;
 
-    /** Returns whether {@link #resume} has failed because the server does not keep its log for so long. */
+    /** Returns whether {@link #resume} has failed because the server has discarded the unread log. */
     boolean hasExpired() throws SQLException;
 
     /**

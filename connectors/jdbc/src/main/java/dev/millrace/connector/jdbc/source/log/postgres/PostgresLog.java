@@ -87,7 +87,7 @@ public final class PostgresLog implements ChangeLog {
         requireRoom();
         prepare(replication);
         if (!mayBePooled) {
-            prepare(plain); // No transaction can lift the limit of an idle session.
+            prepare(plain); // idle_session_timeout can only be turned off for the whole session.
         }
         int owner = position.get(OWNER) instanceof Number known
                 ? known.intValue()

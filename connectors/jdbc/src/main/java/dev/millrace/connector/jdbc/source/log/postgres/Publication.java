@@ -85,7 +85,7 @@ final class Publication {
 
     private final Queries sql;
     final String name;
-private final boolean isReadOnly;
+    private final boolean isReadOnly;
     private Map<TableName, Table> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private String snapshot = "";
@@ -96,7 +96,8 @@ private final boolean isReadOnly;
 
     Publication(Queries sql, String name, boolean isReadOnly) {
         this.sql = sql;
-        this.name = name; this.isReadOnly = isReadOnly;
+        this.name = name;
+        this.isReadOnly = isReadOnly;
     }
 
     /** Returns a text that changes with its options; empty unless it exists, lists its tables, and sends all their changes. */
@@ -254,8 +255,10 @@ private final boolean isReadOnly;
     }
 
     private boolean isOwn() throws SQLException {
-        return !isReadOnly && sql.holds(
-                "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))", name);
+        return !isReadOnly
+                && sql.holds(
+                        "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))",
+                        name);
     }
 
     /** Returns whether it belongs to another role, or the user lacks the rights to make it again. */

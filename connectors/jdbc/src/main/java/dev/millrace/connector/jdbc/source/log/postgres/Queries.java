@@ -12,7 +12,7 @@ import java.util.Objects;
  * Runs statements on one connection, and reads all values as text. It never connects again: the next server may be another one. A
  * connection for replication takes none of the calls that a pool or Jdbi makes by itself.
  *
- * @param hasLocalSettings whether each statement brings its settings in a transaction of its own
+ * @param hasLocalSettings whether each statement runs in a transaction of its own, after SET LOCAL
  */
 record Queries(Connection connection, boolean hasLocalSettings) {
 

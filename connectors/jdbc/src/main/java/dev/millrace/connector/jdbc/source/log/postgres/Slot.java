@@ -61,7 +61,8 @@ record Slot(Queries sql, String name) {
     }
 
     boolean isReadBeyond(long lsn) throws SQLException {
-        return sql.holds("? IN (SELECT slot_name FROM pg_replication_slots WHERE confirmed_flush_lsn - '0/0' > ?)", name, lsn);
+        return sql.holds(
+                "? IN (SELECT slot_name FROM pg_replication_slots WHERE confirmed_flush_lsn - '0/0' > ?)", name, lsn);
     }
 
     /** Returns why the server has invalidated the slot, or empty text. Servers before version 17 don't report the cause. */

@@ -1,8 +1,5 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
-import dev.millrace.rows.connect.Mirror;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
@@ -26,8 +23,7 @@ public record SlotOwner(String connector, String cluster) {
     /** Returns the name without a number. A slot's name must be unique across all databases of a server. */
     String firstName(Queries sql) throws SQLException {
         return prefix()
-                + Integer.toHexString(
-                        (connector + "/" + sql.value("SELECT current_database()") + cluster).hashCode());
+                + Integer.toHexString((connector + "/" + sql.value("SELECT current_database()") + cluster).hashCode());
     }
 
     /** Returns the stored name, unless that slot belongs to another database. */

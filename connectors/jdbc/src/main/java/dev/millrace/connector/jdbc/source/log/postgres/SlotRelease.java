@@ -21,7 +21,7 @@ public final class SlotRelease {
      */
     public static List<String> run(ConnectionConfig config, SlotOwner mirror, Map<String, ?> position) {
         String name = PostgresLog.storedSlot(position);
-        // The task may hold the last connection of a pool.
+        // The timeout ends the wait for a pool whose last connection the mirror's task holds.
         try (Connection connection = Database.open(config, Map.of("socketTimeout", "15"))) {
             var sql = new Queries(connection);
             name = mirror.slotName(sql, position);
@@ -31,11 +31,16 @@ public final class SlotRelease {
                     name)) {
                 var slot = new Slot(sql.withLocalSettings(), name);
                 // Runs share a name, so another mirror may have taken the slot over.
-boolean isTakenOver = mirror.cluster().isEmpty() && position.get(PostgresLog.LSN) instanceof Number lsn && slot.isReadBeyond(lsn.longValue());
-if (!isTakenOver && slot.vacate(position.get(PostgresLog.OWNER) instanceof Number owner ? owner.intValue() : -1)) {
+                boolean isTakenOver = mirror.cluster().isEmpty()
+                        && position.get(PostgresLog.LSN) instanceof Number lsn
+                        && slot.isReadBeyond(lsn.longValue());
+                if (!isTakenOver
+                        && slot.vacate(
+                                position.get(PostgresLog.OWNER) instanceof Number owner ? owner.intValue() : -1)) {
                     drop(slot, mirror.publication(slot.sql(), name), lines);
                 } else {
-                    lines.add("kept the replication slot " + name + ", which another mirror reads; if that one is gone, run: " + Slot.removal(name));
+                    lines.add("kept the replication slot " + name
+                            + ", which another mirror reads; if that one is gone, run: " + Slot.removal(name));
                 }
             }
             lines.addAll(Requirements.unreadSlots(sql, mirror.prefix(), name));
@@ -52,8 +57,9 @@ if (!isTakenOver && slot.vacate(position.get(PostgresLog.OWNER) instanceof Numbe
             lines.add("dropped the replication slot " + slot.name());
         }
         if (publication.isPrepared()) {
-lines.add("kept the publication " + publication.name + ", which another role has prepared");
-} else if (publication.drop()) { lines.add("dropped the publication " + publication.name);
+            lines.add("kept the publication " + publication.name + ", which another role has prepared");
+        } else if (publication.drop()) {
+            lines.add("dropped the publication " + publication.name);
         }
     }
 }

@@ -23,7 +23,7 @@ final class SlotStream {
     private static final int DATA_HEADER_BYTES = 1 + 3 * Long.BYTES;
     private static final long STATUS_MS = 2_000;
 
-    /** An idle server sends nothing for half of its wal_sender_timeout, which the session sets to this. */
+    /** An idle server sends nothing for half of its wal_sender_timeout, which the mirror sets to 60 s. */
     private static final int READ_TIMEOUT_MS_MIN = 60_000;
 
     /** Without changes, keepalives are read in bunches, with pauses of a hundredth of that time. */
