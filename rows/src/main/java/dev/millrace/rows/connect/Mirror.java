@@ -69,6 +69,9 @@ public final class Mirror {
      */
     public static final String TRANSACTION = "__mirror.transaction";
 
+    /** The offset of a {@link #visibilityPartition} while the database hides some of the table's rows from the mirror. */
+    public static final Map<String, String> SOME_ROWS = Map.of("rows", "some");
+
     private Mirror() {}
 
     /**
@@ -87,6 +90,11 @@ public final class Mirror {
 
     public static Map<String, String> tablePartition(String topic) {
         return Map.of(PARTITION, TABLE_PREFIX + topic);
+    }
+
+    /** Returns the source partition whose offset says whether the mirror sees all rows of a topic's table. */
+    public static Map<String, String> visibilityPartition(String topic) {
+        return Map.of(PARTITION, "#visible:" + topic);
     }
 
     /** Returns the failure of a task that follows a log on another worker than Millrace's. */

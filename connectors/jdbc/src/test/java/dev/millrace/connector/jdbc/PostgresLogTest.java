@@ -584,6 +584,7 @@ class PostgresLogTest extends LogFixture {
                 "create policy one on t using (id = 1)");
         assertThat(List.of(compare(), compare())).containsOnly("1=a");
         new JdbcSourceConnector().requireSentRowsVisible(source.settings, source.offsets);
+        assertThat(source.offsets.values()).anyMatch(Mirror.SOME_ROWS::equals);
         sql("create policy every on t using (true)");
         assertThat(compare()).isEqualTo("1=a 2=b");
 

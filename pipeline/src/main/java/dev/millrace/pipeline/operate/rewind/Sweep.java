@@ -7,37 +7,39 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
-import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.FormerRows;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.errors.DataException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Deletes a sink's {@link FormerRows} that have not come again. Only the topics of mirrors, and of queries over them, have all rows of their
- * tables, and only after their parts have caught up. No part is stopped, so a kill leaves nothing to finish.
+ * Deletes a sink's {@link FormerRows} that have not come again, once the pipeline has caught up. It stops no part.
+ *
+ * <p>Installations of one pipeline may share a target, such as one for each shop. Their {@link InputIdentity} may differ, but one URL
+ * can also name a database on each machine. Such shops may have most products in common, but not their orders. So if most former rows of
+ * one table are missing, all tables keep theirs. That also guards against an emptied source.
  *
  * @param out takes a line for each table that has lost or kept former rows
  */
 record Sweep(OperationContext context, String connector, Consumer<String> out) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
 
     void run() throws InterruptedException {
         ConnectWorker worker = context.worker();
@@ -47,29 +49,63 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
         try (OpenSink sink = OpenSink.of(worker.worker(), connector, worker.config(connector))
                         .orElseThrow();
                 ContextClassLoader ignored = sink.enter()) {
-            List<FormerRows> former = sink.target().formerRows();
-            if (!former.isEmpty()) {
-                sweep(sink, former, DeployedPipeline.of(worker, connector));
+            DeployedPipeline pipeline = DeployedPipeline.of(worker, connector);
+            DeployedPart part = pipeline.all().stream()
+                    .filter(each -> each.connector().equals(connector))
+                    .findFirst()
+                    .orElseThrow();
+            var input = InputIdentity.of(worker.worker(), part, pipeline.upstream(part));
+            sink.target().noteInput(input.topicIds(), input.checksum());
+            if (!sink.target().formerRows().isEmpty() && awaitInput(pipeline, part)) {
+                sweep(sink, DeployedPipeline.of(worker, connector), input); // The wait may have added topics.
             }
         }
     }
 
-    private void sweep(OpenSink sink, List<FormerRows> former, DeployedPipeline pipeline) throws InterruptedException {
-        if (!awaitInput(pipeline)) {
-            return;
-        }
-        Set<String> cut = new DeclaredTopics(context.worker().worker().admin())
-                .withoutBeginning(topic -> pipeline.parts().stream().anyMatch(part -> part.reads(topic)));
+    private void sweep(OpenSink sink, DeployedPipeline pipeline, InputIdentity input) {
+        var topics = MirroredTopics.of(context.worker(), pipeline);
+        List<FormerRows> mirrored = new ArrayList<>();
+        List<FormerRows> missing = new ArrayList<>();
         Map<FormerRows, String> staying = new LinkedHashMap<>();
-        for (FormerRows rows : former) {
-            if (isMirrored(pipeline, rows.topic(), cut)) {
-                keepPresentRows(sink, rows);
-                remove(rows, staying);
-            } else {
-                giveUp(rows, "they do not come from mirrors alone");
+        for (FormerRows rows : sink.target().formerRows()) {
+            if (topics.tablesOf(rows.topic()).isEmpty()) {
+                staying.put(rows, "they do not come only from mirrors that see all rows");
+                continue;
+            }
+            if (rows.hasOtherInput(input.checksum())) {
+                staying.put(rows, "they were read with another address, filter or query");
+                continue;
+            }
+            mirrored.add(rows);
+            keepPresentRows(sink, rows).ifPresent(reason -> staying.put(rows, reason));
+            // A restored topic has its old id, which proves that the rows are its own.
+            if (rows.areMostlyMissing() && !input.topicIds().contains(rows.topicId())) {
+                missing.add(rows);
             }
         }
-        // A foreign key lets a row go only after those of another table.
+        // One change can replace all rows of a view, so its tables decide for it.
+        Optional<FormerRows> foreign = missing.stream()
+                .filter(rows -> !topics.isViewOf(rows.topic(), mirrored))
+                .findFirst();
+        if (foreign.isPresent()) {
+            out.accept("warning: " + connector + " keeps the rows of an earlier run or server, since most of those in "
+                    + foreign.get().table() + " have not come again: unless they are of another source,"
+                    + " remove them with millrace verify --repair");
+            // The evidence goes last, so that a sweep after a kill decides the same.
+            Stream.concat(staying.keySet().stream(), mirrored.stream())
+                    .sorted(Comparator.comparing(foreign.get()::equals))
+                    .forEach(FormerRows::forget);
+        } else {
+            mirrored.removeAll(staying.keySet());
+            removeAll(mirrored);
+            staying.forEach(this::giveUp);
+        }
+    }
+
+    private void removeAll(List<FormerRows> tables) {
+        Map<FormerRows, String> staying = new LinkedHashMap<>();
+        tables.forEach(rows -> remove(rows, staying));
+        // With foreign keys, each pass may free the rows of further tables.
         for (int before = Integer.MAX_VALUE; staying.size() < before; ) {
             before = staying.size();
             List.copyOf(staying.keySet()).forEach(rows -> remove(rows, staying));
@@ -78,11 +114,7 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
     }
 
     /** Returns whether the sink has written all rows that its mirrors had. */
-    private boolean awaitInput(DeployedPipeline pipeline) throws InterruptedException {
-        DeployedPart sink = pipeline.all().stream()
-                .filter(part -> part.connector().equals(connector))
-                .findFirst()
-                .orElseThrow();
+    private boolean awaitInput(DeployedPipeline pipeline, DeployedPart sink) throws InterruptedException {
         List<DeployedPart> upstream = pipeline.upstream(sink);
         if (!upstream.stream().allMatch(part -> works(part.connector()) && !isLoading(part))) {
             return false;
@@ -114,37 +146,34 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
                 || !worker.startOrder().behind(List.of(part.connector())).isEmpty();
     }
 
-    /** @param excluded the topics that have lost their beginning, and those on the way here */
-    private static boolean isMirrored(DeployedPipeline pipeline, String topic, Set<String> excluded) {
-        Set<String> further = new HashSet<>(excluded);
-        List<DeployedPart> writers =
-                pipeline.all().stream().filter(part -> part.writes(topic)).toList();
-        if (!further.add(topic) || writers.size() != 1) {
-            return false;
-        }
-        DeployedPart writer = writers.get(0);
-        if (!JobConfig.isQuery(writer.config())) {
-            return Mirror.isEnabled(writer.config());
-        }
-        return writer.hasKnownTopics()
-                && writer.wiring().inputs().stream()
-                        .filter(input -> !writer.writes(input))
-                        .allMatch(input -> isMirrored(pipeline, input, further));
-    }
-
-    private static void keepPresentRows(OpenSink sink, FormerRows rows) {
+    /** Exempts the rows that the topic has. Returns a reason if the others must stay too. */
+    private static Optional<String> keepPresentRows(OpenSink sink, FormerRows rows) {
+        Set<String> tables = new HashSet<>();
+        var hasBadRecord = new AtomicBoolean();
         try (var reader = sink.newReader()) {
             TopicScan.read(reader, TopicScan.partitions(reader, rows.topic()), record -> {
                 try {
                     Optional.ofNullable(sink.delivered(record))
                             .map(sink.target()::expect)
-                            .ifPresent(rows::keep);
+                            .ifPresent(row -> {
+                                rows.keep(row);
+                                tables.add(row.layout().table());
+                            });
                 } catch (DataException e) {
-                    LOG.debug("A bad record has no row: topic={} offset={}", record.topic(), record.offset());
+                    hasBadRecord.set(true); // Its key is unknown, so any former row may be its last good version.
                 }
                 return true;
             });
         }
+        if (hasBadRecord.get()) {
+            return Optional.of("some of its records were set aside");
+        }
+        if (tables.isEmpty()) { // A tombstone shows where the rows of an empty topic would go.
+            Optional.ofNullable(sink.delivered(new ConsumerRecord<>(rows.topic(), 0, 0, null, null)))
+                    .map(sink.target()::table)
+                    .ifPresent(tables::add);
+        }
+        return tables.contains(rows.table()) ? Optional.empty() : Optional.of("the sink does not write it any more");
     }
 
     private void remove(FormerRows rows, Map<FormerRows, String> staying) {
@@ -163,7 +192,7 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
 
     private void giveUp(FormerRows rows, String reason) {
         out.accept("warning: " + rows.table() + " may keep rows of an earlier run or server, since " + reason
-                + ": millrace verify finds them, and --repair removes them");
+                + ": millrace verify finds them, and --repair removes them, with those of other writers");
         rows.forget();
     }
 }

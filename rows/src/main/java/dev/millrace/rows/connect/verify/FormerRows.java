@@ -13,10 +13,19 @@ public interface FormerRows {
 
     String topic();
 
+    /** Returns the id that the topic had when the rows were written; empty if unknown. */
+    String topicId();
+
     String table();
+
+    /** Returns whether {@link SinkTarget#noteInput} has stored another checksum for these rows. */
+    boolean hasOtherInput(long checksum);
 
     /** Exempts a row that the present topic has. */
     void keep(TargetRow row);
+
+    /** Returns whether more than half of the rows are not exempted. */
+    boolean areMostlyMissing();
 
     /** Deletes the other rows, while the sink's tasks run. Can be repeated. */
     Removal remove();

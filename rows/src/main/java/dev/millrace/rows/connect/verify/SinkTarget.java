@@ -2,6 +2,7 @@ package dev.millrace.rows.connect.verify;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,9 @@ public interface SinkTarget extends AutoCloseable {
     default List<FormerRows> formerRows() {
         return List.of();
     }
+
+    /** Stores a checksum of the settings that select the rows of these topics, if the sink has {@link FormerRows#SETTING}. */
+    default void noteInput(Set<String> topicIds, long checksum) {}
 
     /** Begins to change the target. The sink's tasks are stopped, and must be able to continue from their offsets afterwards. */
     TargetRepair repair();

@@ -143,7 +143,7 @@ final class RunSession {
                 .toList();
     }
 
-    /** The order of the parts and the tuning of jobs also depend on {@code --until-done}. An older release has not logged its keys. */
+    /** The order of the parts and the tuning of jobs also depend on {@code --until-done}. An upgrade adds {@link FormerRows#SETTING}. */
     private static boolean isOfFile(Change change) {
         if (change.action() != Change.Action.UPDATE) {
             return change.action().writesConfig();

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OperationsTest extends BrowserCase {
 
@@ -120,6 +123,48 @@ class OperationsTest extends BrowserCase {
         shop.edit("plain.csv", "2\n", "3\n");
 
         applyAndAwaitIds(shop, "[1, 9] [] [1, 2, 3]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kepttenant  | DELETE FROM orders WHERE id = 2; UPDATE customers SET id = 7 | source.db | {}
+            keptmoved   | DELETE FROM orders WHERE id = 2           | other.db  | {}
+            keptrenamed | DELETE FROM orders WHERE id = 2           | source.db | {table.name.format: all_rows}
+            keptrefused | UPDATE orders SET item = 'x' WHERE id = 2 | source.db | {}
+            """)
+    void former_rows_stay_if_they_may_be_right(String name, String change, String source, String config)
+            throws Exception {
+        Shop shop = Shop.create(folder.resolve(name), name, false);
+        shop.execute("source.db", "UPDATE orders SET item = id; ALTER TABLE customers ADD item text DEFAULT '1'");
+        applyAndAwaitSweep(shop, name, "source.db", "{}", List.of());
+        List<String> formerTopics = trackedTopics(shop);
+        server.millrace("delete", name, "--purge", "--yes", "--url", server.url());
+        shop.execute("source.db", change);
+        Files.move(shop.folder().resolve("source.db"), shop.folder().resolve(source));
+
+        applyAndAwaitSweep(shop, name, source, config, formerTopics);
+
+        assertThat(shop.column("orders", "id")).contains("1", "2");
+        assertThat(shop.column("customers", "id")).contains("1");
+    }
+
+    private static void applyAndAwaitSweep(
+            Shop shop, String name, String source, String config, List<String> formerTopics) throws Exception {
+        Files.writeString(shop.folder().resolve("pipeline.yaml"), """
+                name: %1$s
+                errors: {tolerance: all}
+                sources:
+                  %1$sdb: {url: "jdbc:sqlite:%2$s", mirror: true}
+                sinks:
+                  report: {url: "jdbc:sqlite:target.db", where: "int(value.item) > 0", config: %3$s}
+                """.formatted(name, source, config));
+        server.millrace("apply", shop.folder().toString(), "--settle", "0", "--url", server.url());
+        await().ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> assertThat(trackedTopics(shop)).hasSize(2).noneMatch(formerTopics::contains));
+    }
+
+    private static List<String> trackedTopics(Shop shop) throws SQLException {
+        return shop.column("millrace_sink_offsets WHERE connector LIKE 'input of %'", "topic");
     }
 
     private static void applyAndAwaitIds(Shop shop, String ofMirrorViewAndCopy) throws Exception {

@@ -11,7 +11,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes the rows of a table whose keys only retired {@link KeyLogs} have. In any doubt, they stay. */
+/** Deletes the rows of a table whose keys are in a retired log of {@link KeyLogs}, and in no live one. */
 final class JdbcFormerRows implements FormerRows {
 
     private final JdbcTarget target;
@@ -19,9 +19,10 @@ final class JdbcFormerRows implements FormerRows {
     private final List<KeyLogs.Log> retired;
     private final KeyLogs.Origin origin;
     private @Nullable KeySet candidates;
+    private long formerCount;
     private List<KeyLogs.End> checkedEnds = List.of();
 
-    /** @param retired the logs of one topic, table and key */
+    /** @param retired the logs of one topic id, table and key */
     JdbcFormerRows(JdbcTarget target, KeyLogs logs, List<KeyLogs.Log> retired) {
         this.target = target;
         this.logs = logs;
@@ -35,13 +36,24 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     @Override
+    public String topicId() {
+        return origin.topicId();
+    }
+
+    @Override
     public String table() {
         return new TableName(origin.table()).toString();
+    }
+
+    @Override
+    public boolean hasOtherInput(long checksum) {
+        return logs.inputs().getOrDefault(topicId(), checksum) != checksum;
     }
 
     private KeySet candidates() {
         if (candidates == null) {
             candidates = target.query(handle -> keys(handle, retired));
+            formerCount = candidates.size();
         }
         return candidates;
     }
@@ -52,13 +64,18 @@ final class JdbcFormerRows implements FormerRows {
     }
 
     @Override
-    public Removal remove() {
+    public boolean areMostlyMissing() {
         candidates = new KeySet(candidates().stream().toArray()); // Frees the memory of the kept keys.
+        return candidates.size() > formerCount / 2;
+    }
+
+    @Override
+    public Removal remove() {
         if (target.query(handle -> Stream.concat(retired.stream(), live(handle).stream())
-                .anyMatch(log -> logs.hasOverflown(handle, log)))) {
+                .anyMatch(log -> logs.hasOverflowed(handle, log)))) {
             return new Removal(0, "it has too many keys to keep track of");
         }
-        if (candidates().stream().findAny().isEmpty()) {
+        if (candidates().size() == 0) {
             return new Removal(0, null);
         }
         if (!hasLiveKeysAsWritten()) {
@@ -66,14 +83,17 @@ final class JdbcFormerRows implements FormerRows {
         }
         long found = removeOnce();
         long left = found;
-        // A row that others of its table refer to can go after them.
+        // With a foreign key within the table, each pass frees the parents of the rows that it deletes.
         for (long before = Long.MAX_VALUE; left > 0 && left < before; left = removeOnce()) {
             before = left;
         }
         return new Removal(found - left, left == 0 ? null : "other rows refer to them, or the database refuses");
     }
 
-    /** A database that takes {@code a} and {@code A} for one key keeps a new row under its former key. */
+    /**
+     * Returns whether the table shows each live key as the sink wrote it. If the database ignores case, an upsert of {@code A} leaves the
+     * key {@code a}, and that current row would look like a former one.
+     */
     private boolean hasLiveKeysAsWritten() {
         if (!target.query(this::live).stream()
                 .allMatch(log -> log.origin().key().equals(origin.key()))) {
@@ -101,7 +121,7 @@ final class JdbcFormerRows implements FormerRows {
         return found.get();
     }
 
-    /** Begins each transaction of deletes, since a task may have written one of the keys again. */
+    /** Locks the tasks out of a transaction of deletes, and fails it if they have written one of its keys again. */
     private void requireUnwritten(Handle handle) {
         logs.lock(handle);
         List<KeyLogs.End> ends = live(handle).stream()

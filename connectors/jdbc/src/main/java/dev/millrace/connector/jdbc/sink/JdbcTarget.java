@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -168,21 +169,31 @@ public final class JdbcTarget implements SinkTarget {
 
     @Override
     public List<FormerRows> formerRows() {
+        KeyLogs logs = keyLogs();
+        if (logs == null) {
+            return List.of();
+        }
         return call(open -> {
-            var offsets = new SinkOffsets(open.database(), config);
-            KeyLogs logs = offsets.findTable() ? offsets.keyLogs() : null;
-            if (logs == null) {
-                return List.of();
-            }
             var byTable = logs.own(KeyLogs.Log::isRetired).stream()
                     .collect(Collectors.groupingBy(log -> List.of(
                             log.origin().topic(),
+                            log.origin().topicId(),
                             log.origin().table(),
                             log.origin().key())));
             return byTable.values().stream()
                     .<FormerRows>map(retired -> new JdbcFormerRows(this, logs, retired))
                     .toList();
         });
+    }
+
+    @Override
+    public void noteInput(Set<String> topicIds, long checksum) {
+        Optional.ofNullable(keyLogs()).ifPresent(logs -> logs.noteInput(topicIds, checksum));
+    }
+
+    private @Nullable KeyLogs keyLogs() {
+        var offsets = new SinkOffsets(call(Connected::database), config);
+        return call(open -> offsets.findTable()) ? offsets.keyLogs() : null;
     }
 
     void readKeys(KeyLogs.Origin origin, Consumer<TargetRow> keys) {

@@ -10,10 +10,14 @@ import dev.millrace.rows.table.RecordJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
@@ -43,7 +47,7 @@ public final class KeyLogs {
     }
 
     record Log(String owner, String id, Origin origin) {
-        /** Returns whether its records are gone. It then has a random id, and no task adds to it. */
+        /** Returns whether its partition has begun again. The log then has a random id, so that no task adds to it. */
         boolean isRetired() {
             return !id.equals(origin.id());
         }
@@ -54,8 +58,8 @@ public final class KeyLogs {
 
     private static final int FIRST = -2;
 
-    /** The number of changes of a log that has had too many keys, and has given them up. */
-    private static final long OVERFLOWN = -1;
+    /** Replaces the number of changes in a log with too many keys. It keeps only a sample, by which its source is recognized. */
+    private static final long OVERFLOWED = -1;
 
     /** Bounds the memory of a compaction. A log keeps at least half as many keys. */
     private static final long CHANGES_MAX = Math.min(RowHashes.BATCH_MAX, 2_000_000);
@@ -63,7 +67,7 @@ public final class KeyLogs {
     /** Fits MySQL's TEXT. */
     private static final int CHANGES_PER_ROW = 4_096;
 
-    /** A log is compacted after so many rows, and one more for so many changes, since a long log takes longer to rewrite. */
+    /** A small log is compacted at 200 rows. A long one costs more to rewrite, so it gets one more row for each 200 changes. */
     private static final int ROWS_PER_COMPACTION = 200;
 
     private final Database database;
@@ -72,6 +76,7 @@ public final class KeyLogs {
     private final List<String> columns;
     private final String connector;
     private final String owner;
+    private final String inputOwner;
 
     KeyLogs(Database database, Dialect dialect, TableNotes.Store store, String connector) {
         this.database = database;
@@ -80,13 +85,14 @@ public final class KeyLogs {
         this.columns = store.columns();
         this.connector = connector;
         this.owner = "keys of " + connector;
+        this.inputOwner = "input of " + connector;
     }
 
     /** Adds changes, in the transaction that has moved their partition's mark. */
     void append(Handle handle, Origin origin, long[] changes) {
         var log = new Log(owner, origin.id(), origin);
-        End end = end(handle, log).orElseGet(() -> begin(handle, log, 0));
-        if (end.changes() == OVERFLOWN) {
+        End end = end(handle, log).orElseGet(() -> begin(handle, log));
+        if (end.changes() == OVERFLOWED) {
             return;
         }
         end = write(handle, log, end, changes);
@@ -99,25 +105,23 @@ public final class KeyLogs {
     private void compact(Handle handle, Log log) {
         long[] keys = keys(handle, log).toArray();
         delete(handle, log);
+        End start = begin(handle, log);
         if (keys.length > CHANGES_MAX / 2) {
-            begin(handle, log, OVERFLOWN);
+            insert(handle, log, new End(start.number() - 1, OVERFLOWED), encode(keys, 0));
         } else {
-            write(handle, log, begin(handle, log, 0), keys);
+            write(handle, log, start, keys);
         }
     }
 
-    private End begin(Handle handle, Log log, long changes) {
-        return insert(handle, log, new End(FIRST, changes), RecordJson.write(log.origin()));
+    private End begin(Handle handle, Log log) {
+        return insert(handle, log, new End(FIRST, 0), RecordJson.write(log.origin()));
     }
 
     private End write(Handle handle, Log log, End after, long[] changes) {
         End end = after;
         for (int from = 0; from < changes.length; from += CHANGES_PER_ROW) {
             int count = Math.min(CHANGES_PER_ROW, changes.length - from);
-            ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
-            bytes.asLongBuffer().put(changes, from, count);
-            String text = Base64.getEncoder().encodeToString(bytes.array());
-            end = insert(handle, log, new End(end.number() - 1, end.changes() + count), text);
+            end = insert(handle, log, new End(end.number() - 1, end.changes() + count), encode(changes, from));
         }
         return end;
     }
@@ -139,8 +143,8 @@ public final class KeyLogs {
                 .findOne();
     }
 
-    boolean hasOverflown(Handle handle, Log log) {
-        return end(handle, log).filter(end -> end.changes() == OVERFLOWN).isPresent();
+    boolean hasOverflowed(Handle handle, Log log) {
+        return end(handle, log).filter(end -> end.changes() == OVERFLOWED).isPresent();
     }
 
     /** Returns the keys that are written, and not deleted since. */
@@ -150,6 +154,14 @@ public final class KeyLogs {
                 .withStream(
                         texts -> texts.skip(1).flatMapToLong(KeyLogs::decode).toArray());
         return new KeySet(changes).stream();
+    }
+
+    /** Returns as many changes as fit into one row. */
+    private static String encode(long[] changes, int from) {
+        int count = Math.min(CHANGES_PER_ROW, changes.length - from);
+        ByteBuffer bytes = ByteBuffer.allocate(count * Long.BYTES);
+        bytes.asLongBuffer().put(changes, from, count);
+        return Base64.getEncoder().encodeToString(bytes.array());
     }
 
     private static LongStream decode(String text) {
@@ -179,7 +191,7 @@ public final class KeyLogs {
                 .toList();
     }
 
-    /** Notes that the records of some logs are gone. */
+    /** Retires the selected logs, which makes their rows former ones. */
     void retire(Predicate<Origin> isGone) {
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
         for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
@@ -194,6 +206,31 @@ public final class KeyLogs {
 
     private void delete(Handle handle, Log log) {
         handle.execute(dialect.delete(table, columns.subList(0, 2)), log.owner(), log.id());
+    }
+
+    /** Returns the checksums of {@link #noteInput} by topic id. */
+    Map<String, Long> inputs() {
+        return database.call(handle -> handle.select(dialect.select(table, columns, columns.subList(0, 1)), inputOwner)
+                .map((row, context) -> Map.entry(row.getString(2), row.getLong(4)))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** Stores a checksum for each of these topics that has a log, and drops those of topics without one. */
+    void noteInput(Set<String> topicIds, long checksum) {
+        Map<String, Long> stored = inputs();
+        Map<String, Long> wanted = new HashMap<>(stored);
+        topicIds.forEach(id -> wanted.put(id, checksum));
+        wanted.keySet()
+                .retainAll(own(log -> true).stream()
+                        .map(log -> log.origin().topicId())
+                        .collect(Collectors.toSet()));
+        if (!wanted.equals(stored)) {
+            database.transaction(handle -> {
+                handle.execute(dialect.delete(table, columns.subList(0, 1)), inputOwner);
+                wanted.forEach((id, sum) ->
+                        handle.execute(dialect.insert(table, columns), inputOwner, id, FIRST - 1, sum, ""));
+            });
+        }
     }
 
     /** Keeps the connector's tasks from writing until the transaction ends, by an update of their marks that changes nothing. */

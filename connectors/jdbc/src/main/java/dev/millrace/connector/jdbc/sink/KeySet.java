@@ -27,7 +27,7 @@ final class KeySet {
         }
     }
 
-    /** Takes the {@link dev.millrace.connector.jdbc.sink.row.ColumnText} of a row's first columns. */
+    /** Hashes the {@link dev.millrace.connector.jdbc.sink.row.ColumnText} of a row's first columns. */
     static long hash(@Nullable String[] texts, int keys) {
         return RecordDigest.of(Arrays.asList(texts).subList(0, keys)).hash() & ~DELETED;
     }
@@ -42,6 +42,10 @@ final class KeySet {
         if (index >= 0) {
             present.clear(index);
         }
+    }
+
+    int size() {
+        return present.cardinality();
     }
 
     LongStream stream() {

@@ -140,7 +140,7 @@ final class Partitions {
     Map<TopicPartition, Long> open(
             Collection<TopicPartition> partitions, Map<String, String> topicIds, Predicate<TopicPartition> exists) {
         Map<TopicPartition, Stored> stored = offsets == null ? Map.of() : offsets.read();
-        if (keyLogs != null) { // A new topic may never get the record that would show a stale mark.
+        if (keyLogs != null) { // Restarts notices a new topic only at a record, and a partition may stay empty.
             keyLogs.retire(log -> !log.topicId().isEmpty()
                     && !log.topicId().equals(topicIds.getOrDefault(log.topic(), log.topicId())));
         }

@@ -137,20 +137,10 @@ final class Restarts {
             warnedOfOverwriting = true;
             LOG.warn(
                     "The target has rows from an earlier run, server or topic. {} and any other new topic"
-                            + " are written from their beginning{}, and --repair removes them.",
-                    stale.partition().topic(),
-                    hasKeyLog(stale)
-                            ? ". Mirrors and their views then lose the rows that have not come again; millrace verify finds any that stay"
-                            : ", so rows that the source has lost meanwhile stay: millrace verify finds them");
+                            + " are written from their beginning, so rows that the source has lost meanwhile may stay:"
+                            + " millrace verify finds them, and --repair removes them.",
+                    stale.partition().topic());
         }
-    }
-
-    private boolean hasKeyLog(StaleMark stale) {
-        KeyLogs logs = offsets.keyLogs();
-        return logs != null
-                && !logs.own(log ->
-                                log.origin().topic().equals(stale.partition().topic()))
-                        .isEmpty();
     }
 
     private void beginAgain(List<StaleMark> marks, Map<TopicPartition, Long> seeks) {

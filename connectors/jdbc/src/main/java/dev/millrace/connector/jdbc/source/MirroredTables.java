@@ -215,7 +215,7 @@ final class MirroredTables {
                 compared.computeIfAbsent(table.obstacle, reason -> new ArrayList<>())
                         .add(table.name);
             } else {
-                out.store(RowSecurity.partition(table.topic()), RowSecurity.ALL_ROWS);
+                out.store(Mirror.visibilityPartition(table.topic()), RowSecurity.ALL_ROWS);
             }
         }
         out.store(

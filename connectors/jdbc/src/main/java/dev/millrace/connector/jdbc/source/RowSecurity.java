@@ -7,6 +7,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSignal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,24 +21,22 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
 
     static final Map<String, ?> ALL_ROWS = Map.of("rows", "all");
 
-    static Map<String, String> partition(String topic) {
-        return Map.of(Mirror.PARTITION, "#visible:" + topic);
-    }
-
     /** Checks a relation between its reading and its comparison, since the security may be turned on while it is read. */
     void check(Relations relations, Relation relation, String topic) {
         if (!config.workerCompares || relations.session().dialect().refusePoliciesQuery() == null) {
             return;
         }
-        boolean isAccepted = config.getBoolean(SourceSettings.ACCEPT_ROW_SECURITY);
-        boolean hadAllRows = ALL_ROWS.equals(offsets.offset(partition(topic)));
-        boolean hasAllRows = !isAccepted && !relations.isRestricted(relation);
-        if (hadAllRows && !hasAllRows && !isAccepted) {
+        Map<String, String> partition = Mirror.visibilityPartition(topic);
+        Map<String, ?> before = Objects.requireNonNullElse(offsets.offset(partition), Map.of());
+        Map<String, ?> visible = Map.of();
+        if (!config.getBoolean(SourceSettings.ACCEPT_ROW_SECURITY)) {
+            visible = relations.isRestricted(relation) ? Mirror.SOME_ROWS : ALL_ROWS;
+        }
+        if (before.equals(ALL_ROWS) && visible.equals(Mirror.SOME_ROWS)) {
             throw refusal("it");
         }
-        if (hadAllRows != hasAllRows) {
-            Map<String, ?> offset = hasAllRows ? ALL_ROWS : Map.of();
-            batches.accept(List.of(MirrorSignal.STORE.toRecord(List.of(), partition(topic), offset)));
+        if (!visible.equals(before)) {
+            batches.accept(List.of(MirrorSignal.STORE.toRecord(List.of(), partition, visible)));
         }
     }
 
@@ -53,7 +52,8 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
                 return;
             }
             byTopic(config, relations).forEach((topic, relation) -> {
-                if (ALL_ROWS.equals(offsets.get(partition(topic))) && relations.isRestricted(relation.get())) {
+                if (ALL_ROWS.equals(offsets.get(Mirror.visibilityPartition(topic)))
+                        && relations.isRestricted(relation.get())) {
                     throw refusal(topic);
                 }
             });

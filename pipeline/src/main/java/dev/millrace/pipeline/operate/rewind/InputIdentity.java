@@ -1,0 +1,57 @@
+package dev.millrace.pipeline.operate.rewind;
+
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.client.AdminAnswers;
+import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.sql.SqlJob;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Identifies the input of a sink.
+ *
+ * @param topicIds those of the cluster's present topics
+ * @param checksum of the settings that select the rows; only 32 bits, since the target stores it and a URL may have a password
+ */
+record InputIdentity(Set<String> topicIds, int checksum) {
+
+    private static final List<String> TRANSFORMS = List.of("transforms.", "predicates.");
+
+    /** Prefixes of the settings of sources and jobs. Others, such as the pause between polls, differ between a run and its deployment. */
+    private static final List<String> SELECTION = List.of(
+            "connection.url",
+            "connection.user",
+            "catalog.pattern",
+            "schema.pattern",
+            "table.patterns",
+            "table.whitelist",
+            "table.include.list",
+            "query",
+            "index.names",
+            "input.path",
+            "input.file.pattern",
+            "transforms.",
+            "predicates.",
+            SqlJob.TEXT_SETTING);
+
+    static InputIdentity of(RunningWorker worker, DeployedPart sink, List<DeployedPart> upstream) {
+        Set<String> topicIds =
+                AdminAnswers.get(worker.admin().listTopics().listings(), "Cannot list the topics").stream()
+                        .map(topic -> topic.topicId().toString())
+                        .collect(Collectors.toSet());
+        String selection = Stream.concat(
+                        settings(worker, sink, TRANSFORMS),
+                        upstream.stream().flatMap(part -> settings(worker, part, SELECTION)))
+                .sorted()
+                .collect(Collectors.joining("\n"));
+        return new InputIdentity(topicIds, selection.hashCode());
+    }
+
+    private static Stream<String> settings(RunningWorker worker, DeployedPart part, List<String> prefixes) {
+        return worker.secrets().resolve(part.config()).entrySet().stream()
+                .filter(setting -> prefixes.stream().anyMatch(setting.getKey()::startsWith))
+                .map(setting -> part.connector() + " " + setting.getKey() + "=" + setting.getValue());
+    }
+}
