@@ -1,8 +1,9 @@
 package dev.millrace.streams.process.progress;
 
-import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.binary.BinaryInput;
+import dev.millrace.rows.binary.BinaryOutput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -11,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
-import java.util.zip.DeflaterOutputStream;
+import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
-import org.apache.kafka.common.utils.ByteBufferInputStream;
-import org.apache.kafka.common.utils.ByteUtils;
 
 /**
  * Stores thousands of numbers in a few hundred bytes, since most of them are equal and their names are left out. A binary trie on the
@@ -38,26 +37,26 @@ final class PackedNumbers {
                 .distinct()
                 .sorted()
                 .toArray();
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
-            ByteUtils.writeVarint(distinct.length, out);
-            for (int i = 0; i < distinct.length; i++) {
-                ByteUtils.writeVarlong(distinct[i] - (i == 0 ? 0 : distinct[i - 1]), out);
-            }
-            List<Leaf> leaves = numbers.entrySet().stream()
-                    .map(each -> new Leaf(pathOf(each.getKey()), Arrays.binarySearch(distinct, each.getValue())))
-                    .toList();
-            write(leaves, 1, out);
+        var out = new BinaryOutput();
+        out.writeLong(distinct.length);
+        for (int i = 0; i < distinct.length; i++) {
+            out.writeLong(distinct[i] - (i == 0 ? 0 : distinct[i - 1]));
+        }
+        List<Leaf> leaves = numbers.entrySet().stream()
+                .map(each -> new Leaf(pathOf(each.getKey()), Arrays.binarySearch(distinct, each.getValue())))
+                .toList();
+        write(leaves, 1, out);
+        try (var deflated = new DeflaterInputStream(new ByteArrayInputStream(out.toBytes()))) {
+            return deflated.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
     }
 
-    private static void write(List<Leaf> leaves, long bit, DataOutputStream out) throws IOException {
+    private static void write(List<Leaf> leaves, long bit, BinaryOutput out) {
         int first = leaves.isEmpty() ? 0 : leaves.get(0).index();
         boolean differ = leaves.stream().anyMatch(leaf -> leaf.index() != first);
-        ByteUtils.writeVarint(differ ? BRANCH : first, out);
+        out.writeLong(differ ? BRANCH : first);
         if (differ) {
             write(leaves.stream().filter(leaf -> (leaf.path() & bit) == 0).toList(), bit << 1, out);
             write(leaves.stream().filter(leaf -> (leaf.path() & bit) != 0).toList(), bit << 1, out);
@@ -66,19 +65,22 @@ final class PackedNumbers {
 
     /** Returns the function from a name to its number. */
     static Function<String, Long> unpack(ByteBuffer packed) throws IOException {
-        try (var inflated = new InflaterInputStream(new ByteBufferInputStream(packed))) {
-            ByteBuffer in = ByteBuffer.wrap(inflated.readAllBytes());
-            long[] distinct = new long[ByteUtils.readVarint(in)];
+        try (var inflated = new InflaterInputStream(new ByteArrayInputStream(
+                packed.array(), packed.arrayOffset() + packed.position(), packed.remaining()))) {
+            var in = new BinaryInput(inflated.readAllBytes(), 0);
+            long[] distinct = new long[in.readLength()];
             for (int i = 0; i < distinct.length; i++) {
-                distinct[i] = ByteUtils.readVarlong(in) + (i == 0 ? 0 : distinct[i - 1]);
+                distinct[i] = in.readLong() + (i == 0 ? 0 : distinct[i - 1]);
             }
             LongUnaryOperator trie = read(in, 1, distinct);
             return name -> trie.applyAsLong(pathOf(name));
+        } catch (ValueException e) {
+            throw new IOException(e);
         }
     }
 
-    private static LongUnaryOperator read(ByteBuffer in, long bit, long[] distinct) {
-        int node = ByteUtils.readVarint(in);
+    private static LongUnaryOperator read(BinaryInput in, long bit, long[] distinct) throws ValueException {
+        int node = in.readInt();
         if (node != BRANCH) {
             return path -> distinct[node];
         }
