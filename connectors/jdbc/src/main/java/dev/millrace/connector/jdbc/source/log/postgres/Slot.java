@@ -14,6 +14,7 @@ record Slot(Queries sql, String name) {
 
     private static final int NAME_LOCKS = 0x6d696c6c;
     private static final int OWNER_LOCKS = NAME_LOCKS + 1;
+    private static final int DROP_WAITS_MAX = 100;
     private static final Pattern NAME = Pattern.compile("millrace_[a-z0-9_]+");
 
     /** An operator can write any offset, and a name becomes a part of statements. */
@@ -92,6 +93,13 @@ record Slot(Queries sql, String name) {
 
     /** Returns whether it has existed. */
     boolean drop() throws SQLException {
+        // A session that ends gives up its advisory locks first, and its slot a moment later.
+        for (int waits = 0;
+                waits < DROP_WAITS_MAX
+                        && sql.holds("? IN (SELECT slot_name FROM pg_replication_slots WHERE active)", name);
+                waits++) {
+            sql.run("SELECT pg_sleep(0.1)");
+        }
         return !sql.rows(
                         "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ? AND database = current_database()",
                         name)

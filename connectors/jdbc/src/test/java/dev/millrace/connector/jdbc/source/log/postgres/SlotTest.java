@@ -1,10 +1,13 @@
 package dev.millrace.connector.jdbc.source.log.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.PostgresServer;
+import dev.millrace.testing.Patience;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +26,25 @@ class SlotTest {
             } finally {
                 connection.abort(Runnable::run);
             }
+        }
+    }
+
+    @Test
+    void its_drop_waits_for_the_end_of_its_session() throws Exception {
+        String url = PostgresServer.newDatabase();
+        try (Connection dropper = DriverManager.getConnection(url)) {
+            var drop = new FutureTask<>(new Slot(new Queries(dropper), "held")::drop);
+            try (Connection holder = DriverManager.getConnection(url)) {
+                var sql = new Queries(holder);
+                sql.run("SELECT pg_create_logical_replication_slot('held', 'pgoutput', true)");
+                new Thread(drop).start();
+                await().until(
+                                () -> drop.isDone()
+                                        || sql.holds(
+                                                "'PgSleep' IN (SELECT wait_event FROM pg_stat_activity WHERE datname = current_database())"));
+            }
+
+            assertThat(drop).succeedsWithin(Patience.LIMIT);
         }
     }
 
