@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.rewind;
 
+import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.pipeline.deployed.DeployedPart;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * Identifies the input of a sink.
  *
  * @param topicIds those of the cluster's present topics
- * @param checksum of the settings that select the rows; only 32 bits, since the target stores it and a URL may have a password
+ * @param checksum of the settings that select the rows, without the passwords in their URLs
  */
 record InputIdentity(Set<String> topicIds, int checksum) {
 
@@ -50,7 +51,7 @@ record InputIdentity(Set<String> topicIds, int checksum) {
     }
 
     private static Stream<String> settings(RunningWorker worker, DeployedPart part, List<String> prefixes) {
-        return worker.secrets().resolve(part.config()).entrySet().stream()
+        return LiteralSecrets.BY_NAME.mask(worker.secrets().resolve(part.config())).entrySet().stream()
                 .filter(setting -> prefixes.stream().anyMatch(setting.getKey()::startsWith))
                 .map(setting -> part.connector() + " " + setting.getKey() + "=" + setting.getValue());
     }
