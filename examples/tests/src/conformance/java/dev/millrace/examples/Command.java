@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.awaitility.core.ThrowingRunnable;
 
 /** A command that has been started, and the file with all its output. */
 record Command(Process process, Path log) implements AutoCloseable {
+
+    /** A command may need 20 seconds of CPU, and shares the cores with the clusters of other tests. */
+    private static final Duration LIMIT = Patience.LIMIT.multipliedBy(2);
 
     /** Waits for the end, requires status 0, and returns the output. */
     String output() throws IOException {
@@ -18,7 +23,7 @@ record Command(Process process, Path log) implements AutoCloseable {
     }
 
     String output(int status) throws IOException {
-        await().until(() -> !process.isAlive());
+        await().atMost(LIMIT).until(() -> !process.isAlive());
         assertThat(process.exitValue()).as(printed()).isEqualTo(status);
         return printed();
     }
@@ -29,7 +34,8 @@ record Command(Process process, Path log) implements AutoCloseable {
 
     /** Waits until an assertion holds. Fails at once if the command ends. */
     void awaitResult(ThrowingRunnable assertion) {
-        await().failFast(() -> assertThat(process.isAlive()).as(printed()).isTrue())
+        await().atMost(LIMIT)
+                .failFast(() -> assertThat(process.isAlive()).as(printed()).isTrue())
                 .untilAsserted(assertion);
     }
 
