@@ -3,6 +3,7 @@ package dev.millrace.broker.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.broker.RandomRequests;
+import dev.millrace.broker.log.file.DescriptorLimit;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +55,11 @@ class HostileClientsTest {
 
     private static final String HEAP = System.getProperty("millrace.hostile.heap", "64m");
     private static final int REQUESTS = Integer.getInteger("millrace.hostile.requests", 1_000_000);
-    private static final int CONNECTIONS = Integer.getInteger("millrace.hostile.connections", 10_000);
+
+    /** The broker admits connections for half of {@code ulimit -n}, and the well-behaved client needs some of them. */
+    private static final int CONNECTIONS = Integer.getInteger(
+            "millrace.hostile.connections", Math.min(10_000, DescriptorLimit.OF_PROCESS.connections() - 20));
+
     private static final int THREADS = 8;
     private static final int MEGABYTE = 1_000_000;
 
@@ -145,7 +150,8 @@ class HostileClientsTest {
                 "millrace.hostile.seed", ThreadLocalRandom.current().nextLong());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
-        try (KillableBroker broker = start(Map.of());
+        // A valid request may ask to wait for days. As in Kafka, only the idle timeout then ends its connection.
+        try (KillableBroker broker = start(Map.of("connections.max.idle.ms", Integer.toString(Patience.LIMIT_MS / 2)));
                 WellBehavedClient sound = served(broker)) {
             createTopics(broker, Map.of(), "fuzzed");
             GuidedFuzzer requests = new GuidedFuzzer(random, randomRequests(broker, random));
