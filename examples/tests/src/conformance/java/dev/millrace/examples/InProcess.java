@@ -6,7 +6,10 @@ import dev.millrace.cli.main.Millrace;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/** Runs commands for a server in the test's JVM, where their classes are loaded already. A {@link Terminal} starts a JVM for each. */
+/**
+ * Runs commands for a server in the test's JVM, where their classes are loaded already. They have no plugins here, so a command that decodes
+ * Avro needs a {@link Terminal}.
+ */
 final class InProcess {
 
     private InProcess() {}

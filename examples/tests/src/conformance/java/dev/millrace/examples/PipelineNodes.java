@@ -135,10 +135,8 @@ final class PipelineNodes {
     }
 
     /** Returns the committed records of a topic. */
-    String records(String topic) {
-        return InProcess.run(
-                0,
-                "tail " + topic + " --from-beginning --bootstrap-servers " + address(0, 0)
-                        + " --schema-registry-url http://" + address(0, 1));
+    String records(String topic) throws IOException {
+        return terminal.run("bin/millrace tail " + topic + " --from-beginning --bootstrap-servers " + address(0, 0)
+                + " --schema-registry-url http://" + address(0, 1));
     }
 }
