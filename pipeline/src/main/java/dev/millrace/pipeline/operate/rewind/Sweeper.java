@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.operate.rewind;
 
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.verify.FormerRows;
@@ -58,9 +59,9 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void loop() {
-        RunningWorker running = worker.worker();
         long version = -1;
         try {
+            RunningWorker running = worker.worker();
             for (long ticks = 0; !closed.await(TICK_MS, TimeUnit.MILLISECONDS); ticks++) {
                 long latest = running.storage().plan().image().version();
                 ticks = latest == version ? ticks : 0;
@@ -75,6 +76,8 @@ public final class Sweeper implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (RequestRefusedException stopping) {
+            LOG.debug("Sweeps end with their worker: reason={}", stopping.getMessage());
         }
     }
 
