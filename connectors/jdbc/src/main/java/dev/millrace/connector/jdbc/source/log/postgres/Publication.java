@@ -274,7 +274,7 @@ final class Publication {
         return sql.value("SELECT pg_get_userbyid(pubowner) FROM pg_publication WHERE pubname = ?", name);
     }
 
-    /** Leaves one that another user has made. Returns whether it has dropped one. */
+    /** Drops the publication if the user owns it, and returns whether it did. */
     boolean drop() throws SQLException {
         boolean isOwn = isOwn();
         if (isOwn) {

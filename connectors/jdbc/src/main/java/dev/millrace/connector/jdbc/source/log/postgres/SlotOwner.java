@@ -33,7 +33,7 @@ public record SlotOwner(String connector, String cluster) {
         return stored == null || sql.holds(isElsewhere, stored) ? firstName(sql) : stored;
     }
 
-    /** Returns the publication with the slot's name. If there is none, one that was prepared for the pipeline's runs serves too. */
+    /** Returns the publication with the slot's name, or else the publication that another role has prepared for the pipeline's runs. */
     Publication publication(Queries sql, String slot) throws SQLException {
         var own = new Publication(sql, slot, false);
         var common = new Publication(sql, new SlotOwner(connector, "").firstName(sql), true);
