@@ -8,22 +8,28 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Values;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Removes keys that identify no row, so that a sink adds each record instead of replacing the one before. A value without fields
- * means nothing alone, so the key moves into it. One thread only.
+ * means nothing alone, so the key moves into it. So does the key of an event, which may be the only place that names its subject.
+ * One thread only.
  */
 public final class DropKey<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
 
     private static final String TOPICS = "topics";
+    private static final String EVENT_TOPICS = "event.topics";
     private static final String KEY = "record_key";
     private static final String VALUE = "record_value";
 
+    private final FieldAccess fields = new FieldAccess();
     private Set<String> topics = Set.of();
+    private Set<String> eventTopics = Set.of();
 
     /** The schema of the last value that took its key. */
     private @Nullable Schema pair;
@@ -35,19 +41,34 @@ public final class DropKey<R extends ConnectRecord<R>> implements Transformation
                         TOPICS,
                         ConfigDef.Type.LIST,
                         ConfigDef.Importance.HIGH,
-                        "The topics whose records lose their keys.");
+                        "The topics whose records lose their keys.")
+                .define(
+                        EVENT_TOPICS,
+                        ConfigDef.Type.LIST,
+                        "",
+                        ConfigDef.Importance.MEDIUM,
+                        "Those of the topics whose keys move to the field record_key, and whose tombstones are left out.");
     }
 
     @Override
     public void configure(Map<String, ?> settings) {
-        topics = Set.copyOf(new AbstractConfig(config(), settings, false).getList(TOPICS));
+        var config = new AbstractConfig(config(), settings, false);
+        topics = Set.copyOf(config.getList(TOPICS));
+        eventTopics = Set.copyOf(config.getList(EVENT_TOPICS));
     }
 
     @Override
-    public R apply(R record) {
+    public @Nullable R apply(R record) {
         Object value = record.value();
+        boolean isEvent = eventTopics.contains(record.topic());
+        if (isEvent && value == null) {
+            return null;
+        }
         if (record.key() == null || !topics.contains(record.topic())) {
             return record;
+        }
+        if (isEvent && Fields.areIn(value) && Fields.find(value, KEY) == null) {
+            return withKeyAsField(record);
         }
         if (value == null || Fields.areIn(value)) {
             return withoutKey(record, record.valueSchema(), value);
@@ -58,6 +79,17 @@ public final class DropKey<R extends ConnectRecord<R>> implements Transformation
         Schema schema = pair(record.keySchema(), record.valueSchema());
         return withoutKey(
                 record, schema, new Struct(schema).put(KEY, record.key()).put(VALUE, value));
+    }
+
+    /** The field is optional, since other events may have no key. */
+    private R withKeyAsField(R record) {
+        // The schema of a map has one type for all entries, which may not fit the key.
+        Schema struct = record.value() instanceof Struct ? record.valueSchema() : null;
+        SchemaAndValue key = record.keySchema() == null && struct != null
+                ? new SchemaAndValue(Schema.OPTIONAL_STRING_SCHEMA, Values.convertToString(null, record.key()))
+                : FieldAccess.optional(new SchemaAndValue(record.keySchema(), record.key()));
+        SchemaAndValue row = fields.with(new SchemaAndValue(struct, record.value()), KEY, key);
+        return withoutKey(record, row.schema(), row.value());
     }
 
     private Schema pair(Schema key, Schema value) {

@@ -84,6 +84,9 @@ final class JobOutputs {
                     "dev.millrace.connector.transforms.DropKey",
                     sink.endpoint().place());
             sink.set(transform + "topics", String.join(",", appended));
+            if (events == Sink.Events.APPEND) {
+                sink.set(transform + "event.topics", String.join(",", others));
+            }
         }
         List<String> tables = topics(OutputKeys::isTable, subscription);
         return !tables.isEmpty() && type.keepLastRows(tables, sink) ? tables : List.of();

@@ -99,7 +99,9 @@ class JobOutputsTest {
         assertThat(upserted.warnings()).isEmpty();
         assertThat(upserted.connectors()).isEqualTo(unsaid.connectors());
         assertThat(appended.warnings()).isEmpty();
-        assertThat(appended.connectors().get("job-out")).containsEntry("transforms.key.topics", "alerts");
+        assertThat(appended.connectors().get("job-out"))
+                .containsEntry("transforms.key.topics", "alerts")
+                .containsEntry("transforms.key.event.topics", "alerts");
     }
 
     @ParameterizedTest
