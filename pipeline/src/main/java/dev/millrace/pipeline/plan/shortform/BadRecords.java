@@ -17,8 +17,9 @@ import java.util.Set;
 final class BadRecords {
 
     /** A dead letter is larger than its record, which may have been too large itself. */
-    static final Pipeline.Topic TOPIC =
-            new Pipeline.Topic(null, null, Map.of("max.message.bytes", Integer.toString(16 << 20)));
+    private static final String LETTER_BYTES_MAX = Integer.toString(16 << 20);
+
+    static final Pipeline.Topic TOPIC = new Pipeline.Topic(null, null, Map.of("max.message.bytes", LETTER_BYTES_MAX));
 
     private static final String LOG_AND_CONTINUE = "org.apache.kafka.streams.errors.LogAndContinue";
 
@@ -57,6 +58,7 @@ final class BadRecords {
         if (tolerated) {
             job.putIfAbsent("deserialization.exception.handler", LOG_AND_CONTINUE + "ExceptionHandler");
             job.putIfAbsent("processing.exception.handler", LOG_AND_CONTINUE + "ProcessingExceptionHandler");
+            job.putIfAbsent("max.request.size", LETTER_BYTES_MAX);
             topics.add(job.computeIfAbsent("errors.dead.letter.queue.topic.name", setting -> deadLetters));
         }
     }

@@ -219,6 +219,20 @@ class ShortFormTest {
     }
 
     @Test
+    void a_job_may_send_a_dead_letter_as_large_as_its_topic_takes() throws IOException {
+        Pipeline pipeline = expand("""
+                sources: {orders: {path: a.csv}}
+                jobs: {sum: {class: Sum}}
+                errors: {tolerance: all}
+                """);
+
+        assertThat(pipeline.jobs().get("sum").config())
+                .containsEntry(
+                        "max.request.size",
+                        pipeline.topics().get("job-errors").config().get("max.message.bytes"));
+    }
+
+    @Test
     void a_key_that_is_computed_is_taken_after_the_expressions() throws IOException {
         Pipeline pipeline = expand("sources: {a: {path: a.csv, key: [shop, id], select: {id: value.nr + 1}}}");
 
