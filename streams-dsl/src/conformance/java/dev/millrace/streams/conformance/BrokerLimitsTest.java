@@ -129,7 +129,10 @@ class BrokerLimitsTest {
 
             assertThat(instance.failure())
                     .hasMessageContainingAll(
-                            "A record can't be written to", "-" + kind, "the topic's max.message.bytes");
+                            "A record can't be written to",
+                            "-" + kind,
+                            ". Make the record smaller",
+                            "the topic's max.message.bytes");
         }
     }
 

@@ -181,9 +181,7 @@ final class ProducerSession implements RecordCollector, Callback {
         } else if (!(failure.get() instanceof RecordFailedException)) {
             // The records before it in its batch fail first, with an error that would be retried for ever.
             failure.set(new RecordFailedException(
-                    "A record can't be written to " + topic + ": " + exception.getMessage()
-                            + SendErrors.remedy(exception),
-                    exception));
+                    "A record can't be written to " + topic + ": " + SendErrors.explain(exception), exception));
         }
     }
 

@@ -52,13 +52,16 @@ final class SendErrors {
         return BEYOND_HANDLERS.stream().noneMatch(type -> type.isInstance(error));
     }
 
-    /** Returns the sentence that follows the message of a record's fault, with its blank; empty if no remedy is known. */
-    static String remedy(Exception error) {
+    /** Returns the message of a record's fault, and its remedy if one is known. */
+    static String explain(Exception error) {
+        String message = String.valueOf(error.getMessage());
+        String sentence = message.endsWith(".") ? message : message + ".";
         if (error instanceof RecordTooLargeException) {
-            return " Make the record smaller, or raise the job's producer.max.request.size and the topic's max.message.bytes.";
+            return sentence
+                    + " Make the record smaller, or raise the job's producer.max.request.size and the topic's max.message.bytes.";
         }
         return error instanceof InvalidTimestampException
-                ? " Filter out such records, or raise the topic's limit."
-                : "";
+                ? sentence + " Filter out such records, or raise the topic's limit."
+                : message;
     }
 }
