@@ -14,6 +14,9 @@
       <copy file="target/javadoc.jar" tofile="${stem}-javadoc.jar"/>
       <zip basedir="../@{module}/src/main/java" destfile="${stem}-sources.jar" compress="false"
            modificationtime="${project.build.outputTimestamp}"/>
+      <!-- In this file, Maven notes the origin of a download, which it then hides from projects without that repository.
+           A copy of the package's repository to the local one must clear the note. -->
+      <touch file="target/repository/dev/millrace/@{artifact}/${project.version}/_remote.repositories"/>
     </sequential>
   </macrodef>
 
@@ -49,7 +52,7 @@
     <library module="streams-kafka" artifact="millrace-streams-kafka"/>
     <library module="connectors/contract" artifact="millrace-connector-contract"/>
     <checksum algorithm="SHA-1" fileext=".sha1">
-      <fileset dir="target/repository"/>
+      <fileset dir="target/repository" includes="**/*.pom,**/*.jar"/>
     </checksum>
   </target>
 </project>

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,13 +34,19 @@ class LibrariesIT {
 
     @Test
     void a_new_maven_project_passes_its_test_and_runs() throws IOException {
-        terminal.export("LOCAL", localRepositoryWithoutMillrace().toString());
+        Path local = localRepositoryWithoutMillrace();
+        markAsDownloadedByAnotherProject(local);
+        terminal.export("LOCAL", local.toString());
         terminal.export("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         terminal.run("bin/millrace init 'my shop' --maven");
 
         assertThat(terminal.run("env -u MILLRACE_HOME mvn -B verify -f 'my shop' -Dmaven.repo.local=\"$LOCAL\""))
                 .contains("Tests run: 1, Failures: 0");
         assertThat(terminal.run("bin/millrace run 'my shop'")).contains("Sales by country", "335.15");
+        try (var jar =
+                new JarFile(terminal.resolve("my shop/job/target/job.jar").toFile())) {
+            assertThat(jar.isMultiRelease()).isTrue();
+        }
     }
 
     @Test
@@ -72,6 +79,16 @@ class LibrariesIT {
                 .doesNotContain("/src/main/java/");
         assertThat(terminal.resolve("site/javadoc/dev/millrace/streams/runtime"))
                 .doesNotExist();
+    }
+
+    /** Maven hides such a library from each project that lacks the repository of the download. */
+    private void markAsDownloadedByAnotherProject(Path local) throws IOException {
+        String library = "dev/millrace/millrace-streams-dsl/";
+        String version =
+                terminal.resolve("package/repository/" + library).toFile().list()[0];
+        Files.writeString(
+                Files.createDirectories(local.resolve(library + version)).resolve("_remote.repositories"),
+                "millrace-streams-dsl-" + version + ".jar>other=\n");
     }
 
     /** Links to the other groups in this build's local repository, which saves their download. */
