@@ -18,6 +18,7 @@ import dev.cel.extensions.CelExtensions;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
+import dev.cel.validator.CelAstValidator;
 import dev.cel.validator.CelValidatorFactory;
 import dev.cel.validator.validators.DurationLiteralValidator;
 import dev.cel.validator.validators.RegexLiteralValidator;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -40,6 +42,11 @@ final class Expression {
 
     private static final int ITERATIONS_MAX = 1_000_000;
     private static final Cel CEL = environment();
+
+    private static final Map<String, CelAstValidator> LITERAL_VALIDATORS = Map.of(
+            "matches", RegexLiteralValidator.INSTANCE,
+            "timestamp", TimestampLiteralValidator.INSTANCE,
+            "duration", DurationLiteralValidator.INSTANCE);
 
     private static final Map<CelType, Object> SAMPLES = Map.of(
             SimpleType.STRING,
@@ -108,12 +115,14 @@ final class Expression {
         return CEL.check(DecimalEquality.rewrite(Branches.widened(parsed))).getAst();
     }
 
+    /** CEL builds its whole environment again for each validator, so only those of the called functions run. */
     private static CelAbstractSyntaxTree checkLiterals(CelAbstractSyntaxTree tree) throws CelValidationException {
+        List<CelAstValidator> validators = calledFunctions(tree.getExpr())
+                .map(LITERAL_VALIDATORS::get)
+                .filter(Objects::nonNull)
+                .toList();
         return CelValidatorFactory.standardCelValidatorBuilder(CEL)
-                .addAstValidators(
-                        RegexLiteralValidator.INSTANCE,
-                        TimestampLiteralValidator.INSTANCE,
-                        DurationLiteralValidator.INSTANCE)
+                .addAstValidators(validators)
                 .build()
                 .validate(tree)
                 .getAst();
@@ -200,9 +209,13 @@ final class Expression {
     }
 
     boolean divides() {
-        return ValueFields.nodes(root).stream()
-                .anyMatch(node -> node.getKind() == CelExpr.ExprKind.Kind.CALL
-                        && node.call().function().equals("_/_"));
+        return calledFunctions(root).anyMatch("_/_"::equals);
+    }
+
+    private static Stream<String> calledFunctions(CelExpr expression) {
+        return ValueFields.nodes(expression).stream()
+                .filter(node -> node.getKind() == CelExpr.ExprKind.Kind.CALL)
+                .map(node -> node.call().function());
     }
 
     private static Object run(CelRuntime.Program program, ConnectRecord<?> record) throws CelEvaluationException {
