@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,19 +35,29 @@ final class RunClasses implements AutoCloseable {
     private @Nullable Plugins plugins;
 
     /** Its thread owns the other fields until it is done. */
-    private CompletableFuture<?> preloading = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> discovery = CompletableFuture.completedFuture(null);
 
-    /** Finds the plugins and loads the slow ones of a pipeline on another thread, while the caller plans the jobs. */
+    /** The run does not wait for it, but the plugins stay open until it is done. */
+    private CompletableFuture<?> preloading = discovery;
+
+    /** Finds the plugins and loads the slow ones of a pipeline on other threads, while the caller plans and checks it. */
     void preload(RunFile file, Pipeline pipeline) {
-        Runnable load = () -> {
-            try {
-                ServerConfig config = RunServerConfig.toDescribe(file.options(), file.data(), Map.of());
-                Expressions.preload(pipeline, discover(MillraceServer.workerConfig(config, "127.0.0.1:0")));
-            } catch (RuntimeException | LinkageError e) {
-                LOG.debug("Plugins are not preloaded; the run's checks report the cause", e);
-            }
-        };
-        preloading = preloading.thenRunAsync(load, work -> new Thread(work, "millrace-preload").start());
+        Executor thread = work -> new Thread(work, "millrace-preload").start();
+        CompletableFuture<Plugins> found = preloading.thenApplyAsync(
+                earlier -> {
+                    ServerConfig config = RunServerConfig.toDescribe(file.options(), file.data(), Map.of());
+                    return discover(MillraceServer.workerConfig(config, "127.0.0.1:0"));
+                },
+                thread);
+        discovery = logFailure(found);
+        preloading = logFailure(found.thenAcceptAsync(all -> Expressions.preload(pipeline, all), thread));
+    }
+
+    private static CompletableFuture<?> logFailure(CompletableFuture<?> step) {
+        return step.exceptionally(failure -> {
+            LOG.debug("Plugins are not preloaded; the run's checks report the cause", failure);
+            return null;
+        });
     }
 
     /**
@@ -55,7 +66,7 @@ final class RunClasses implements AutoCloseable {
      * @throws UserError when the plugin path can't be used
      */
     Plugins plugins(WorkerConfig worker) {
-        preloading.join();
+        discovery.join();
         return discover(worker);
     }
 
