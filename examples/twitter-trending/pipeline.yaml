@@ -47,12 +47,16 @@ sinks:
     url: ${database}
     from: trending-hashtags
     table: TRENDING_HASHTAGS
-    select: {window_start: fromMillis(value.window_start)}
     config:
       connection.url: ${database}            # as typed: a relative file is in the working folder
       pk.mode: record_value
       pk.fields: window_start,rank
       quote.sql.identifiers: never
+      # Kafka's own transformation. It does the same as the select below, and starts sooner.
+      transforms: time
+      transforms.time.type: org.apache.kafka.connect.transforms.TimestampConverter$Value
+      transforms.time.field: window_start
+      transforms.time.target.type: Timestamp
   trending-index:
     run.if: ${elasticsearch}
     url: ${elasticsearch}
