@@ -3,6 +3,7 @@ package dev.millrace.broker.coordinator.group.consumer;
 import dev.millrace.broker.coordinator.group.ClusterTopics;
 import dev.millrace.broker.coordinator.group.GroupConfig;
 import dev.millrace.broker.coordinator.group.GroupEvent;
+import dev.millrace.broker.coordinator.group.assignor.Assignor;
 import dev.millrace.broker.coordinator.group.assignor.PartitionId;
 import dev.millrace.broker.coordinator.group.consumer.CurrentAssignment.State;
 import dev.millrace.broker.coordinator.group.subscription.MetadataHash;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -185,8 +187,15 @@ final class ConsumerGroupDecision {
      * @param owned the partitions that the member reports; null if the request leaves them out
      */
     void update(@Nullable ConsumerMember before, ConsumerMember member, @Nullable Set<PartitionId> owned) {
+        // Finding the group's assignor reads all members, so it is done only when this one prefers another.
+        boolean prefersAnother = before != null && !Objects.equals(before.assignor(), member.assignor());
+        Assignor former = prefersAnother ? TargetAssignment.assignor(group, config.consumer()) : null;
         boolean changed = subscribe(before, member);
-        refresh(changed, changed && matters(before, member));
+        if (former != null && !former.equals(TargetAssignment.assignor(group, config.consumer()))) {
+            refresh(true, true);
+        } else {
+            refresh(changed, changed && matters(before, member));
+        }
         assign();
         reconcile(member, owned, changed);
     }

@@ -504,6 +504,18 @@ final class ConsumerGroupTest {
         }
 
         @Test
+        void assigns_again_when_a_returning_member_changes_the_groups_assignor() {
+            first.join();
+            int epoch = first.epoch();
+            first.leaveTemporarily();
+            host.advance(INTERVAL_MS);
+
+            second.assignor("range").join();
+
+            assertThat(second.epoch()).isEqualTo(epoch + 1);
+        }
+
+        @Test
         void refuses_an_instance_id_that_is_in_use() {
             first.join();
 
