@@ -13,6 +13,7 @@ import dev.millrace.broker.metadata.controller.PartitionLimit;
 import dev.millrace.broker.network.NetworkConfig;
 import dev.millrace.broker.partition.PartitionSettings;
 import dev.millrace.broker.quota.ClientQuotas;
+import dev.millrace.broker.request.topic.AutoTopicCreation;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -63,7 +64,7 @@ public final class BrokerConfig {
     private final GroupConfig groupConfig;
     private final int offsetsCommitTimeoutMs;
     private final TransactionConfig transactionConfig;
-    private final boolean autoCreateTopics;
+    private final AutoTopicCreation.Settings autoCreateTopics;
     private final int fetchBytesMax;
     private final int partitionLoops;
     private final int diskThreads;
@@ -110,7 +111,9 @@ public final class BrokerConfig {
         this.groupConfig = CoordinatorSettings.groups(settings);
         this.offsetsCommitTimeoutMs = settings.intOf("offsets.commit.timeout.ms");
         this.transactionConfig = CoordinatorSettings.transactions(settings);
-        this.autoCreateTopics = settings.booleanOf("auto.create.topics.enable");
+        this.autoCreateTopics = new AutoTopicCreation.Settings(
+                settings.booleanOf("auto.create.topics.enable"), ownDefault(settings, "num.partitions"), (short)
+                        ownDefault(settings, "default.replication.factor"));
         this.fetchBytesMax = settings.intOf("fetch.max.bytes");
         // More loops than cores would only add context switches.
         this.partitionLoops =
@@ -284,7 +287,7 @@ public final class BrokerConfig {
     }
 
     /** auto.create.topics.enable */
-    boolean autoCreateTopics() {
+    AutoTopicCreation.Settings autoCreateTopics() {
         return autoCreateTopics;
     }
 
@@ -343,6 +346,10 @@ public final class BrokerConfig {
                     + settings.intOf("node.id") + "; remove broker.id or make them equal");
         }
         return brokerId;
+    }
+
+    private static int ownDefault(BrokerProperties settings, String name) {
+        return settings.isSet(name) ? settings.intOf(name) : AutoTopicCreation.Settings.OF_CONTROLLER;
     }
 
     private static ControllerSettings controller(BrokerProperties settings, CordonedLogDirs cordoned) {

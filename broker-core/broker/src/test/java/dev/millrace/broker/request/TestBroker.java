@@ -127,7 +127,7 @@ public final class TestBroker {
         boolean autoCreate = !"false".equals(brokerConfigs.get("auto.create.topics.enable"));
         AutoTopicCreation creation = new AutoTopicCreation(
                 metadata,
-                autoCreate,
+                new AutoTopicCreation.Settings(autoCreate, -1, (short) -1),
                 List.of(CreateTopics.NewTopic.of(
                         "__consumer_offsets", 3, (short) 1, Map.of("cleanup.policy", "compact"))));
         handlers.addAll(RecordApis.handlers(context, TestBroker::verify));

@@ -26,24 +26,32 @@ public final class AutoTopicCreation {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoTopicCreation.class);
 
-    private final MetadataService metadata;
-    private final boolean enabled;
-    private final Map<String, CreateTopics.NewTopic> internalTopics;
-
     /**
      * @param enabled auto.create.topics.enable
-     * @param internalTopics the specifications of the internal topics
+     * @param partitions num.partitions, or {@link #OF_CONTROLLER}
+     * @param replicationFactor default.replication.factor, or {@link #OF_CONTROLLER}
      */
+    public record Settings(boolean enabled, int partitions, short replicationFactor) {
+
+        /** The broker does not set the number, so the controller's setting applies. */
+        public static final short OF_CONTROLLER = -1;
+    }
+
+    private final MetadataService metadata;
+    private final Settings settings;
+    private final Map<String, CreateTopics.NewTopic> internalTopics;
+
+    /** @param internalTopics the specifications of the internal topics */
     public AutoTopicCreation(
-            MetadataService metadata, boolean enabled, Collection<CreateTopics.NewTopic> internalTopics) {
+            MetadataService metadata, Settings settings, Collection<CreateTopics.NewTopic> internalTopics) {
         this.metadata = metadata;
-        this.enabled = enabled;
+        this.settings = settings;
         this.internalTopics = new ConcurrentHashMap<>();
         internalTopics.forEach(topic -> this.internalTopics.put(topic.name(), topic));
     }
 
     boolean isEnabled() {
-        return enabled;
+        return settings.enabled();
     }
 
     /**
@@ -65,7 +73,8 @@ public final class AutoTopicCreation {
     }
 
     private CreateTopics.NewTopic describe(String name) {
-        return internalTopics.getOrDefault(name, CreateTopics.NewTopic.of(name, -1, (short) -1, Map.of()));
+        return internalTopics.getOrDefault(
+                name, CreateTopics.NewTopic.of(name, settings.partitions(), settings.replicationFactor(), Map.of()));
     }
 
     /**
