@@ -221,6 +221,11 @@ public final class Partition {
         throw (now instanceof Leadership.Absent absent ? absent : Leadership.Absent.NOT_LEADER).error();
     }
 
+    /** @throws ApiException when this broker neither leads nor follows the partition */
+    Leadership.Serving serving() {
+        return leadership instanceof Leadership.Serving serving ? serving : leading();
+    }
+
     /** Like {@link #leading()}, but also checks the reader's leader epoch, unless it is {@link #NO_EPOCH}. */
     Leadership.Leading leading(int knownLeaderEpoch) {
         return inEpoch(leading(), knownLeaderEpoch);

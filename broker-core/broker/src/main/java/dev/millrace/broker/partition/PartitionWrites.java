@@ -242,9 +242,9 @@ public final class PartitionWrites {
         return result;
     }
 
-    /** Returns the producers that the log tracks. */
+    /** Returns the producers that the log of a leader or a follower tracks. */
     public List<ProducerStatus> activeProducers() {
-        return partition.leading().log().activeProducers();
+        return partition.serving().log().activeProducers();
     }
 
     /** Fails waiting verifications, so that producers verify with the next leader. */
