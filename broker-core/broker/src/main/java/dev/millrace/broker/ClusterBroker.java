@@ -57,6 +57,7 @@ final class ClusterBroker {
         services.partitions.join(replication, node.images.removedReplicas());
         metadata.subscribe(replication);
         lifecycle = new BrokerLifecycle(node.membership, session, services.partitions);
+        metadata.subscribe(lifecycle);
     }
 
     ApiHandlers handlers(ClientQuotas quotas, TelemetryReceivers telemetry) {

@@ -2,15 +2,19 @@ package dev.millrace.broker.membership;
 
 import dev.millrace.broker.metadata.image.BrokerImage;
 import dev.millrace.broker.metadata.image.ClusterImage;
+import dev.millrace.broker.metadata.image.ImageChange;
+import dev.millrace.broker.metadata.image.ImageSubscriber;
 import dev.millrace.broker.partition.Partitions;
 import dev.millrace.broker.peer.BrokerSession;
 import dev.millrace.broker.statemachine.Deadline;
 import dev.millrace.broker.statemachine.Loop;
 import dev.millrace.broker.statemachine.ResponseCallback;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *      ▲──── another registration with its id ───┘
  * </pre>
  */
-public final class BrokerLifecycle {
+public final class BrokerLifecycle implements ImageSubscriber {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLifecycle.class);
 
     /** The interval while the broker waits for a change of its state. */
@@ -56,6 +60,12 @@ public final class BrokerLifecycle {
     private @Nullable Deadline duplicateDeadline;
     private @Nullable Deadline handoverDeadline;
     private boolean serving;
+
+    /** Null while a request is under way, or is about to be repeated. */
+    private Loop.@Nullable Timer nextHeartbeat;
+
+    /** The cordoned directories in the last heartbeat. */
+    private List<Uuid> cordoned = List.of();
 
     public BrokerLifecycle(MembershipContext context, BrokerSession session, Partitions partitions) {
         this.context = context;
@@ -110,7 +120,24 @@ public final class BrokerLifecycle {
         serving = true;
     }
 
+    /** Subscribe after the {@link Partitions}, which find the cordoned directories in the image. */
+    @Override
+    public void onImage(ImageChange change, Runnable ready) {
+        reportChangedCordons();
+        ready.run();
+    }
+
+    /** Until the controller learns of a cordon, it places new partitions on this broker. */
+    private void reportChangedCordons() {
+        if (nextHeartbeat != null && !cordoned.equals(directories.cordoned())) {
+            nextHeartbeat.cancel();
+            heartbeat();
+        }
+    }
+
     private void heartbeat() {
+        nextHeartbeat = null;
+        cordoned = directories.cordoned();
         if (stopped.isDone()) {
             return;
         }
@@ -141,7 +168,7 @@ public final class BrokerLifecycle {
                 .setWantFence(!directories.wereReported())
                 .setWantShutDown(handoverDeadline != null)
                 .setOfflineLogDirs(directories.offline())
-                .setCordonedLogDirs(serving ? directories.cordoned() : null);
+                .setCordonedLogDirs(serving ? cordoned : null);
         this.<BrokerHeartbeatResponse>send(
                 new BrokerHeartbeatRequest.Builder(request),
                 response -> onHeartbeat(response.data()),
@@ -158,11 +185,12 @@ public final class BrokerLifecycle {
         if (response.shouldShutDown()) {
             stopped.complete(null);
         }
-        loop.scheduleIn(
+        nextHeartbeat = loop.scheduleIn(
                 active.isDone() && handoverDeadline == null
                         ? context.settings().heartbeatIntervalMs()
                         : EAGER_INTERVAL_MS,
                 this::heartbeat);
+        reportChangedCordons();
     }
 
     private void onMissedHeartbeat(ApiException error) {
