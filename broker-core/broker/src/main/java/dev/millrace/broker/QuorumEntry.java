@@ -8,7 +8,9 @@ import dev.millrace.broker.peer.PeerNetwork;
 import dev.millrace.broker.request.AccessPolicy;
 import dev.millrace.broker.request.ApiHandler;
 import dev.millrace.broker.request.ApiHandlers;
+import dev.millrace.broker.request.NodeContext;
 import dev.millrace.broker.request.PrincipalSerdes;
+import dev.millrace.broker.request.config.ConfigApis;
 import dev.millrace.broker.request.controller.ControllerApis;
 import dev.millrace.broker.request.security.SecurityApis;
 import java.io.IOException;
@@ -28,7 +30,7 @@ final class QuorumEntry {
     final PeerNetwork network;
     final PrincipalSerdes principals;
 
-    /** For the features in ApiVersions, and for the access rules. */
+    /** For the features in ApiVersions, the access rules and DescribeConfigs. */
     volatile ClusterImage image = ClusterImage.empty("");
 
     QuorumEntry(BrokerConfig config, NodeEnvironment environment, PeerNetwork network) {
@@ -46,6 +48,8 @@ final class QuorumEntry {
         ApiHandlers forwarded = new ApiHandlers(apis.forwardedHandlers(acls), features, policy);
         List<ApiHandler<?, ?>> handlers = new ArrayList<>(apis.handlers());
         handlers.addAll(acls);
+        var node = new NodeContext(config.nodeId(), () -> image, config.all(), new JavaLoggers());
+        handlers.add(ConfigApis.describeHandler(node));
         handlers.addAll(SecurityApis.saslHandlers());
         handlers.add(apis.envelopeHandler(forwarded, principals));
         return new ApiHandlers(handlers, features, policy);

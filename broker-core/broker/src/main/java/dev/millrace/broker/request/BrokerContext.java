@@ -17,7 +17,6 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -62,17 +61,8 @@ public record BrokerContext(
                 : quotas.mutate(request.peer().user(), request.clientId(), partitions, strict, nowMs.getAsLong());
     }
 
-    /** @throws InvalidRequestException when the resource name is not the id of this broker */
-    public void requireThisBroker(String name) {
-        int id;
-        try {
-            id = Integer.parseInt(name);
-        } catch (NumberFormatException e) {
-            throw new InvalidRequestException("Broker id must be an integer, but it is: " + name, e);
-        }
-        if (id != nodeId) {
-            throw new InvalidRequestException("This is broker " + nodeId + ", not " + name + ".");
-        }
+    public NodeContext node() {
+        return new NodeContext(nodeId, metadata::image, brokerConfigs, loggers);
     }
 
     /** Returns an int config that can't change at runtime: the configured value, or the default. */

@@ -11,9 +11,9 @@ import dev.millrace.broker.metadata.config.GroupConfigs;
 import dev.millrace.broker.metadata.config.TopicConfigs;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.request.ApiRequest;
-import dev.millrace.broker.request.BrokerContext;
 import dev.millrace.broker.request.CheckingHandler;
 import dev.millrace.broker.request.ConfigSources;
+import dev.millrace.broker.request.NodeContext;
 import dev.millrace.broker.request.Repeats;
 import dev.millrace.broker.request.Rights;
 import dev.millrace.broker.request.rule.ConfigRights;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeConfigs (key 32): returns the configs of topics, brokers, loggers, groups and client metrics, with
  * their sources and synonyms.
  */
-record DescribeConfigsHandler(BrokerContext context)
+record DescribeConfigsHandler(NodeContext context)
         implements CheckingHandler<DescribeConfigsRequest, DescribeConfigsResponseData> {
 
     private static final Set<ConfigResource.Type> DESCRIBED = EnumSet.of(
@@ -78,7 +78,7 @@ record DescribeConfigsHandler(BrokerContext context)
             Rights rights,
             ResponseCallback<DescribeConfigsResponseData> callback) {
         DescribeConfigsRequestData wanted = request.body().data();
-        ClusterImage image = context.image();
+        ClusterImage image = context.image().get();
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
         // As in Kafka, one resource of a type without configs fails the whole request.
         wanted.resources().forEach(resource -> checkType(ConfigResource.Type.forId(resource.resourceType())));
@@ -146,7 +146,7 @@ record DescribeConfigsHandler(BrokerContext context)
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
         }
         Map<String, String> overrides = image.configs(new ConfigResource(ConfigResource.Type.TOPIC, name));
-        BrokerConfigLayers brokers = BrokerConfigLayers.of(image, context.nodeId(), context.brokerConfigs());
+        BrokerConfigLayers brokers = BrokerConfigLayers.of(image, context.nodeId(), context.configs());
         List<Described> described = new ArrayList<>();
         for (ConfigKey key : KnownConfigs.topic().values()) {
             if (!key.internal() || overrides.containsKey(key.name())) {
@@ -161,12 +161,12 @@ record DescribeConfigsHandler(BrokerContext context)
     }
 
     private List<Described> broker(String name, ClusterImage image) {
-        BrokerConfigLayers all = BrokerConfigLayers.of(image, context.nodeId(), context.brokerConfigs());
+        BrokerConfigLayers all = BrokerConfigLayers.of(image, context.nodeId(), context.configs());
         if (name.isEmpty()) {
             // The empty name stands for the configs set for all brokers.
             return layered(new BrokerConfigLayers(Map.of(), all.dynamicDefault(), Map.of()), true);
         }
-        context.requireThisBroker(name);
+        context.requireThisNode(name);
         return layered(all, false);
     }
 
@@ -271,7 +271,7 @@ record DescribeConfigsHandler(BrokerContext context)
             throw new InvalidRequestException("Group name must not be empty");
         }
         Map<String, String> overrides = image.configs(new ConfigResource(ConfigResource.Type.GROUP, name));
-        BrokerConfigLayers brokers = BrokerConfigLayers.of(image, context.nodeId(), context.brokerConfigs());
+        BrokerConfigLayers brokers = BrokerConfigLayers.of(image, context.nodeId(), context.configs());
         List<Described> described = new ArrayList<>();
         for (ConfigKey key : KnownConfigs.group().values()) {
             if (!key.internal()) {
@@ -302,7 +302,7 @@ record DescribeConfigsHandler(BrokerContext context)
     }
 
     private List<Described> loggers(String name) {
-        context.requireThisBroker(name);
+        context.requireThisNode(name);
         List<Described> described = new ArrayList<>();
         context.loggers().levels().forEach((logger, level) -> {
             ConfigKey key = new ConfigKey(

@@ -23,7 +23,7 @@ final class LoggerAlteration {
      * @throws InvalidConfigurationException for an unknown logger or level
      */
     void apply(AlterConfigs.Alteration alteration, boolean validateOnly) {
-        context.requireThisBroker(alteration.resource().name());
+        context.node().requireThisNode(alteration.resource().name());
         Map<String, String> levels = context.loggers().levels();
         alteration.changes().forEach(change -> check(change, levels));
         if (!validateOnly) {
