@@ -26,10 +26,14 @@ public final class KafkaTests {
     /** @param arguments the folder for the logs, then the entries of a {@link Selection} */
     public static void main(String[] arguments) throws IOException {
         ServerTakeover.install();
+        UnsupportedGroups.skipTheirTests();
+        PluginDiscovery.useManifests();
         // The daemon threads of these two belong to the process, and the first test would report them as its leaks.
         ProcessHalt.ofThisProcess();
         AuditLog.flush();
-        Selection selection = new Selection(Arrays.copyOfRange(arguments, 1, arguments.length));
+        String[] entries = Arrays.copyOfRange(arguments, 1, arguments.length);
+        System.setProperty(OmittedVariants.ENTRIES, String.join("\n", entries));
+        Selection selection = new Selection(entries);
         boolean passed = true;
         for (ClassSelector type : selection.classes()) {
             Path file = Path.of(arguments[0], type.getClassName() + ".log");
@@ -47,6 +51,9 @@ public final class KafkaTests {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(type)
                 .filters(selection)
+                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                .configurationParameter(
+                        "junit.jupiter.extensions.autodetection.include", OmittedVariants.class.getName())
                 .configurationParameter("junit.jupiter.execution.timeout.default", "180s");
         try {
             LauncherFactory.create().execute(request.build(), counts, new Progress(log));

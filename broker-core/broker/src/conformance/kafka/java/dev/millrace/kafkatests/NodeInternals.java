@@ -3,12 +3,15 @@ package dev.millrace.kafkatests;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.broker.authorizer.NodeAuthorizer;
+import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.metadata.image.ClusterImage;
 import dev.millrace.broker.metadata.quorum.kraft.ControllerHost;
 import dev.millrace.broker.network.NetworkServer;
+import dev.millrace.broker.partition.Partition;
 import dev.millrace.broker.partition.Partitions;
 import java.lang.reflect.Field;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.raft.RaftClient;
@@ -56,9 +59,22 @@ record NodeInternals(Broker broker) {
         return read("metrics", "quorum", "loader", "loaded") instanceof MetadataImage image ? image.offset() : 0;
     }
 
-    /** Follows a chain of fields; returns null if one of them is null. */
+    long uncleanElections() {
+        return read("metrics", "quorum", "uncleanElections") instanceof LongAdder count ? count.sum() : 0;
+    }
+
+    /** Returns the log of a leader or a follower. */
+    static PartitionLog log(Partition replica) {
+        return (PartitionLog) readFrom(replica, "leadership", "log");
+    }
+
     private Object read(String... names) {
-        Object part = broker;
+        return readFrom(broker, names);
+    }
+
+    /** Follows a chain of fields; returns null if one of them is null. */
+    private static Object readFrom(Object start, String... names) {
+        Object part = start;
         for (int i = 0; i < names.length && part != null; i++) {
             try {
                 Field field = part.getClass().getDeclaredField(names[i]);

@@ -10,13 +10,19 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
-/** Chooses tests by entries of the form CLASS or CLASS#METHOD, with * in a method's name. A leading minus leaves them out. */
+/**
+ * Chooses tests by entries of the form CLASS or CLASS#METHOD, with * in a method's name. A leading minus leaves them out.
+ * With -CLASS#METHOD@TEXT, that applies only to the variants whose names contain the text.
+ */
 final class Selection implements PostDiscoveryFilter {
 
-    private record Entry(String className, Pattern methods) {
+    private record Entry(String className, Pattern methods, String variant) {
         static Entry parse(String text) {
-            String[] parts = text.split("#", 2);
-            return new Entry(parts[0], Pattern.compile(parts.length == 1 ? ".*" : parts[1].replace("*", ".*")));
+            String[] parts = text.split("[#@]", 3);
+            return new Entry(
+                    parts[0],
+                    Pattern.compile(parts.length == 1 ? ".*" : parts[1].replace("*", ".*")),
+                    parts.length == 3 ? parts[2] : "");
         }
 
         boolean matches(MethodSource test) {
@@ -46,10 +52,14 @@ final class Selection implements PostDiscoveryFilter {
                 .toList();
     }
 
+    boolean leavesOut(MethodSource test, String variantName) {
+        return leftOut.stream().anyMatch(entry -> entry.matches(test) && variantName.contains(entry.variant()));
+    }
+
     @Override
     public FilterResult apply(TestDescriptor test) {
         return FilterResult.includedIf(test.getSource().orElse(null) instanceof MethodSource method
                 && chosen.stream().anyMatch(entry -> entry.matches(method))
-                && leftOut.stream().noneMatch(entry -> entry.matches(method)));
+                && !leavesOut(method, ""));
     }
 }

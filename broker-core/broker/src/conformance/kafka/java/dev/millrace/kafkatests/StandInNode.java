@@ -5,8 +5,13 @@ import dev.millrace.broker.metadata.image.ClusterFeatures;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.metadata.bootstrap.BootstrapDirectory;
@@ -48,6 +53,7 @@ final class StandInNode {
         if (settings == null) {
             settings = new NodeSettings(shared);
             shared.brokerConfig().dynamicConfig().initialize(Option.empty());
+            hideUnstableVersions(shared.brokerConfig());
         }
         boolean asCluster = false;
         if (shared.brokerConfig().processRoles().contains(ProcessRole.ControllerRole)) {
@@ -56,11 +62,27 @@ final class StandInNode {
             // A standalone node always begins with the highest levels, and opens no controller listener.
             asCluster = hasOlderFeatures(first) || hasOtherBrokers(shared);
         }
+        for (Path marker : kafkaMarkers()) {
+            if (!Files.deleteIfExists(marker)) {
+                Files.deleteIfExists(marker.resolveSibling(".millrace-broker-epoch"));
+            }
+        }
         Broker broker = settings.start(asCluster);
         FaultHandler faults = shared.faultHandlerFactory().build("Millrace", true, () -> {});
         broker.failure().thenAccept(faults::handleFault);
         internals = new NodeInternals(broker);
         running = true;
+    }
+
+    /** Tests read this setting to choose the versions of their requests. Millrace has only the released ones. */
+    private static void hideUnstableVersions(KafkaConfig config) {
+        try {
+            Field enabled = KafkaConfig.class.getDeclaredField("unstableApiVersionsEnabled");
+            enabled.setAccessible(true);
+            enabled.set(config, false);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("KafkaConfig has changed: update this class", e);
+        }
     }
 
     /** The settings of a combined node don't show them, but KafkaClusterTestKit has their directories beside its own. */
@@ -75,11 +97,25 @@ final class StandInNode {
                 .anyMatch(feature -> first.featureLevel(feature.name()) < feature.maxLevel());
     }
 
-    synchronized void stop() {
+    synchronized void stop() throws IOException {
         if (running) {
             running = false;
             internals.broker().close();
+            for (Path marker : kafkaMarkers()) {
+                Files.writeString(marker, "");
+            }
         }
+    }
+
+    /** Tests delete these files of a stopped broker to make its shutdown count as unclean. They exist only between two starts. */
+    private List<Path> kafkaMarkers() {
+        return internals == null || internals.partitions() == null
+                ? List.of()
+                : internals.partitions().logDirs().stream()
+                        .map(Path::of)
+                        .filter(Files::isDirectory)
+                        .map(dir -> dir.resolve(".kafka_cleanshutdown"))
+                        .toList();
     }
 
     /** Waits for Netty's shared thread, which outlives a node by a second. Tests with KafkaClusterTestKit look for leaks. */
