@@ -214,7 +214,10 @@ public final class Partition {
 
     /** @throws ApiException when this broker does not lead the partition */
     Leadership.Leading leading() {
-        Leadership now = leadership;
+        return requireLeading(leadership);
+    }
+
+    private static Leadership.Leading requireLeading(Leadership now) {
         if (now instanceof Leadership.Leading leading) {
             return leading;
         }
@@ -223,12 +226,14 @@ public final class Partition {
 
     /** @throws ApiException when this broker neither leads nor follows the partition */
     Leadership.Serving serving() {
-        return leadership instanceof Leadership.Serving serving ? serving : leading();
+        Leadership now = leadership;
+        return now instanceof Leadership.Serving serving ? serving : requireLeading(now);
     }
 
     /** Like {@link #leading()}, but also checks the reader's leader epoch, unless it is {@link #NO_EPOCH}. */
     Leadership.Leading leading(int knownLeaderEpoch) {
-        return inEpoch(leading(), knownLeaderEpoch);
+        // As in Kafka, a follower too reports a wrong epoch first.
+        return requireLeading(inEpoch(serving(), knownLeaderEpoch));
     }
 
     /** @throws ApiException when this broker is not an in-sync follower in the reader's leader epoch */

@@ -12,6 +12,7 @@ import dev.millrace.broker.log.PartitionLog;
 import dev.millrace.broker.log.TimestampOffset;
 import dev.millrace.broker.log.batch.BatchBuilder;
 import dev.millrace.broker.log.epoch.EpochEndOffset;
+import dev.millrace.broker.metadata.image.PartitionImage;
 import dev.millrace.broker.simulation.RecordedCallback;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -288,6 +289,21 @@ class PartitionTest {
                     .isInstanceOf(FencedLeaderEpochException.class);
             assertThatThrownBy(() -> replica.partition.reads().latestOffset(READ_UNCOMMITTED, 0))
                     .isInstanceOf(FencedLeaderEpochException.class);
+        }
+
+        @Test
+        void reports_a_wrong_epoch_first_when_it_follows() throws IOException {
+            var follower = new TestPartition(List.of(1, 2), Map.of());
+            follower.openInCluster();
+            follower.partition.onImage(new PartitionImage(0, 2, 2, 2, List.of(1, 2), List.of(1, 2)), follower.config());
+            PartitionReads reads = follower.partition.reads();
+
+            assertThatThrownBy(() -> reads.latestOffset(READ_UNCOMMITTED, 1))
+                    .isInstanceOf(FencedLeaderEpochException.class);
+            assertThatThrownBy(() -> reads.latestOffset(READ_UNCOMMITTED, 2))
+                    .isInstanceOf(NotLeaderOrFollowerException.class);
+            assertThatThrownBy(() -> reads.latestOffset(READ_UNCOMMITTED, 3))
+                    .isInstanceOf(UnknownLeaderEpochException.class);
         }
 
         @Test
