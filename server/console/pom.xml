@@ -27,7 +27,8 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <!-- Update to 10.28.4 or later only. 10.26.5 to 10.28.1 can take JSON for an element (CVE-2026-22028), and 10.28.0 loses rows of lists. -->
+      <version>10.26.4</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

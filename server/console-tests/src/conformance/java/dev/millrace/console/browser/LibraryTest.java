@@ -38,6 +38,21 @@ class LibraryTest extends BrowserCase {
     }
 
     @Test
+    void a_row_that_moves_to_the_top_shows_its_new_details() {
+        Object text = call("""
+                const box = document.createElement('div');
+                const columns = [{ key: 'name', label: '' }];
+                const draw = (...rows) => ui.render(ui.html`
+                  <${ui.Table} columns=${columns} rows=${rows} rowKey=${row => row.name} details=${row => row.cause} />`, box);
+                draw({ name: 'a' }, { name: 'b' }, { name: 'c' }, { name: 'd' });
+                draw({ name: 'd', cause: '!' }, { name: 'a' }, { name: 'b' }, { name: 'c' });
+                return box.querySelector('tbody').textContent;
+                """, "");
+
+        assertThat(text).isEqualTo("d!abc");
+    }
+
+    @Test
     void json_keeps_the_digits_of_numbers() {
         String json =
                 "[9007199254740993,-9223372036854775808,12.50,0.12345678901234567890123,1E+400,0.1,7,\"1.10\\\"\"]";
