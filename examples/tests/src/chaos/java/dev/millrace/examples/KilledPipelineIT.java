@@ -52,7 +52,8 @@ class KilledPipelineIT {
         String bootstrap = "127.0.0.1:" + FreePorts.next();
         try (var server = server(bootstrap);
                 var run = run(file, "run", "--bootstrap-servers", bootstrap)) {
-            run.awaitPrinted(RUN_STARTED, 1);
+            // A run gives up if its first contact takes 15 s, as it can on a busy machine with these kills.
+            run.awaitPrinted("running on", 1);
             kill(server, SERVER_READY, run);
             awaitEnd(run);
             assertExact(file, bootstrap);
