@@ -52,8 +52,6 @@ public final class KafkaTests {
                 .selectors(type)
                 .filters(selection)
                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
-                .configurationParameter(
-                        "junit.jupiter.extensions.autodetection.include", OmittedVariants.class.getName())
                 .configurationParameter("junit.jupiter.execution.timeout.default", "180s");
         try {
             LauncherFactory.create().execute(request.build(), counts, new Progress(log));
