@@ -64,7 +64,7 @@ public final class BrokerConfig {
     private final GroupConfig groupConfig;
     private final int offsetsCommitTimeoutMs;
     private final TransactionConfig transactionConfig;
-    private final AutoTopicCreation.Settings autoCreateTopics;
+    private final AutoTopicCreation.Settings autoTopicCreation;
     private final int fetchBytesMax;
     private final int partitionLoops;
     private final int diskThreads;
@@ -111,9 +111,9 @@ public final class BrokerConfig {
         this.groupConfig = CoordinatorSettings.groups(settings);
         this.offsetsCommitTimeoutMs = settings.intOf("offsets.commit.timeout.ms");
         this.transactionConfig = CoordinatorSettings.transactions(settings);
-        this.autoCreateTopics = new AutoTopicCreation.Settings(
-                settings.booleanOf("auto.create.topics.enable"), ownDefault(settings, "num.partitions"), (short)
-                        ownDefault(settings, "default.replication.factor"));
+        this.autoTopicCreation = new AutoTopicCreation.Settings(
+                settings.booleanOf("auto.create.topics.enable"), ownOrOfController(settings, "num.partitions"), (short)
+                        ownOrOfController(settings, "default.replication.factor"));
         this.fetchBytesMax = settings.intOf("fetch.max.bytes");
         // More loops than cores would only add context switches.
         this.partitionLoops =
@@ -286,9 +286,8 @@ public final class BrokerConfig {
         return rack;
     }
 
-    /** auto.create.topics.enable */
-    AutoTopicCreation.Settings autoCreateTopics() {
-        return autoCreateTopics;
+    AutoTopicCreation.Settings autoTopicCreation() {
+        return autoTopicCreation;
     }
 
     /** fetch.max.bytes */
@@ -348,7 +347,7 @@ public final class BrokerConfig {
         return brokerId;
     }
 
-    private static int ownDefault(BrokerProperties settings, String name) {
+    private static int ownOrOfController(BrokerProperties settings, String name) {
         return settings.isSet(name) ? settings.intOf(name) : AutoTopicCreation.Settings.OF_CONTROLLER;
     }
 

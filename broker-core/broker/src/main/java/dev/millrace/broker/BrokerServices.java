@@ -83,7 +83,7 @@ final class BrokerServices {
                 new JavaLoggers(),
                 quotas);
         AutoTopicCreation autoCreation =
-                new AutoTopicCreation(metadata, config.autoCreateTopics(), config.internalTopics());
+                new AutoTopicCreation(metadata, config.autoTopicCreation(), config.internalTopics());
         TransactionVerifier verifier = transactions.verifier();
         List<ApiHandler<?, ?>> handlers =
                 BrokerApis.handlers(context, autoCreation, coordinatorTopics, verifier, telemetry);

@@ -2,9 +2,7 @@ package dev.millrace.kafkatests;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
-import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.Advice;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.kafka.connect.runtime.WorkerConfig;
 import org.apache.kafka.connect.runtime.isolation.PluginDiscoveryMode;
 
@@ -13,13 +11,9 @@ final class PluginDiscovery {
 
     private PluginDiscovery() {}
 
-    /** Needs the agent that {@link ServerTakeover} installs. */
     static void useManifests() {
-        new ByteBuddy()
-                .redefine(WorkerConfig.class)
-                .visit(Advice.to(PluginDiscovery.class).on(named("pluginDiscovery")))
-                .make()
-                .load(WorkerConfig.class.getClassLoader(), ClassReloadingStrategy.fromInstalledAgent());
+        LoadedClasses.redefine(
+                WorkerConfig.class, Advice.to(PluginDiscovery.class).on(named("pluginDiscovery")));
     }
 
     @Advice.OnMethodExit

@@ -9,10 +9,7 @@ import java.util.WeakHashMap;
 import kafka.server.BrokerServer;
 import kafka.server.ControllerServer;
 import kafka.server.SharedServer;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.asm.Advice;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
 import org.apache.kafka.metadata.BrokerState;
 
@@ -30,13 +27,8 @@ public final class ServerTakeover {
 
     /** Changes both classes for the rest of this process. */
     static void install() {
-        ByteBuddyAgent.install();
         for (Class<?> server : new Class<?>[] {BrokerServer.class, ControllerServer.class}) {
-            new ByteBuddy()
-                    .redefine(server)
-                    .visit(Advice.to(Replacement.class).on(namedOneOf(REPLACED)))
-                    .make()
-                    .load(server.getClassLoader(), ClassReloadingStrategy.fromInstalledAgent());
+            LoadedClasses.redefine(server, Advice.to(Replacement.class).on(namedOneOf(REPLACED)));
         }
     }
 

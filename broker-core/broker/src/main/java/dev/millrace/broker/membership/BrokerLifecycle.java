@@ -65,7 +65,7 @@ public final class BrokerLifecycle implements ImageSubscriber {
     private Loop.@Nullable Timer nextHeartbeat;
 
     /** The cordoned directories in the last heartbeat. */
-    private List<Uuid> cordoned = List.of();
+    private List<Uuid> reportedCordons = List.of();
 
     public BrokerLifecycle(MembershipContext context, BrokerSession session, Partitions partitions) {
         this.context = context;
@@ -129,7 +129,7 @@ public final class BrokerLifecycle implements ImageSubscriber {
 
     /** Until the controller learns of a cordon, it places new partitions on this broker. */
     private void reportChangedCordons() {
-        if (nextHeartbeat != null && !cordoned.equals(directories.cordoned())) {
+        if (nextHeartbeat != null && !reportedCordons.equals(directories.cordoned())) {
             nextHeartbeat.cancel();
             heartbeat();
         }
@@ -137,7 +137,7 @@ public final class BrokerLifecycle implements ImageSubscriber {
 
     private void heartbeat() {
         nextHeartbeat = null;
-        cordoned = directories.cordoned();
+        reportedCordons = directories.cordoned();
         if (stopped.isDone()) {
             return;
         }
@@ -168,7 +168,7 @@ public final class BrokerLifecycle implements ImageSubscriber {
                 .setWantFence(!directories.wereReported())
                 .setWantShutDown(handoverDeadline != null)
                 .setOfflineLogDirs(directories.offline())
-                .setCordonedLogDirs(serving ? cordoned : null);
+                .setCordonedLogDirs(serving ? reportedCordons : null);
         this.<BrokerHeartbeatResponse>send(
                 new BrokerHeartbeatRequest.Builder(request),
                 response -> onHeartbeat(response.data()),

@@ -34,10 +34,10 @@ final class RunClasses implements AutoCloseable {
     private final List<Closeable> opened = new ArrayList<>();
     private @Nullable Plugins plugins;
 
-    /** Its thread owns the other fields until it is done. */
+    /** The search for plugins. Its thread owns the fields above until it is done. */
     private CompletableFuture<?> discovery = CompletableFuture.completedFuture(null);
 
-    /** The run does not wait for it, but the plugins stay open until it is done. */
+    /** The loading of slow plugins. The run goes on meanwhile, and {@link #close} waits for it. */
     private CompletableFuture<?> preloading = discovery;
 
     /** Finds the plugins and loads the slow ones of a pipeline on other threads, while the caller plans and checks it. */
