@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-rows</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
     </dependency>
@@ -44,6 +48,9 @@
                   <excludes>
                     <exclude>dev.millrace:*</exclude>
                   </excludes>
+                  <includes>
+                    <include>dev.millrace:millrace-rows</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

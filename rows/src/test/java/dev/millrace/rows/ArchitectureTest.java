@@ -24,10 +24,25 @@ class ArchitectureTest {
             .resideInAnyPackage("org.apache.avro..", "..rows.avro");
 
     @ArchTest
-    static final ArchRule only_its_own_package_needs_connect = noClasses()
+    static final ArchRule only_its_own_package_and_the_contract_need_connect = noClasses()
             .that()
-            .resideOutsideOfPackage("..rows.connect..")
+            .resideOutsideOfPackages("..rows.connect..", "..rows.contract..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka.connect..", "..rows.connect..");
+
+    /** A plugin has its own copy of all other classes. */
+    @ArchTest
+    static final ArchRule the_contract_uses_only_classes_that_plugins_share_with_the_worker = noClasses()
+            .that()
+            .resideInAnyPackage("..rows.contract..", "..rows.connect.verify")
+            .should()
+            .dependOnClassesThat()
+            .resideOutsideOfPackages(
+                    "java..",
+                    "org.apache.kafka..",
+                    "org.slf4j..",
+                    "org.jspecify..",
+                    "..rows.contract..",
+                    "..rows.connect.verify");
 }

@@ -5,13 +5,18 @@ import java.util.regex.Pattern;
 
 /**
  * Decides which classes plugins share with the runtime. Types that both sides exchange must be the same class: the JDK, the
- * Connect API with the clients it exposes, SLF4J, the targets of sinks. All other classes come from the plugin if it has them. Plugins in Kafka's
+ * Connect API with the clients it exposes, SLF4J, the contract for tables. All other classes come from the plugin if it has them. Plugins in Kafka's
  * own packages are treated as plugins.
  */
 final class SharedClasses {
 
-    private static final List<String> SHARED =
-            List.of("java.", "org.slf4j.", "org.apache.kafka.", "jakarta.ws.rs.", "dev.millrace.rows.connect.verify.");
+    private static final List<String> SHARED = List.of(
+            "java.",
+            "org.slf4j.",
+            "org.apache.kafka.",
+            "jakarta.ws.rs.",
+            "dev.millrace.rows.contract.",
+            "dev.millrace.rows.connect.verify.");
 
     /** Packages of the JDK that some libraries contain as well. A second copy of them breaks casts. */
     private static final List<String> PERHAPS_OF_THE_JDK =
