@@ -72,7 +72,7 @@ class ArchitectureTest {
             .and()
             .doNotHaveSimpleName("PostgresSourceDialect")
             .and()
-            .resideOutsideOfPackage("..source.log.postgres")
+            .resideOutsideOfPackage("..postgres.log")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.postgresql..");
@@ -80,7 +80,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_binary_log_needs_its_libraries = noClasses()
             .that()
-            .resideOutsideOfPackage("..source.log.mysql")
+            .resideOutsideOfPackage("..mysql.log")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.mariadb..", "com.github..");

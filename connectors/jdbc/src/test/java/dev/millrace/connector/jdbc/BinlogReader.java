@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.mysql.log.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
-import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
@@ -45,7 +44,7 @@ final class BinlogReader implements AutoCloseable {
     BinlogReader(String url) {
         ConnectionConfig config = new ConnectionConfig(
                 new AbstractConfig(ConnectionConfig.define(new ConfigDef()), Map.of(ConnectionConfig.URL, url), false));
-        session = new Session(Database.connect(config), SourceDialect.of(config.dialect()), 0);
+        session = new Session(Database.connect(config), config.dialect().reading(), 0);
         relations = new Relations(session, config.dialect());
         log = new MySqlLog(config, session, "test");
     }

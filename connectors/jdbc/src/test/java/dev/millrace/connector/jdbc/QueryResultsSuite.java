@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
@@ -200,7 +201,7 @@ abstract class QueryResultsSuite {
         sink.database.execute("DELETE FROM sums");
         run();
         Map<String, Set<String>> made = indexes();
-        Dialect dialect = Dialect.of(sink.url);
+        Dialect dialect = Dialects.of(sink.url);
         sink.database.execute("DROP INDEX "
                 + dialect.quote(made.keySet().iterator().next()) + (dialect.schemasAreCatalogs() ? " ON sums" : ""));
         send("sums", List.of(NUMBER), 6, 2);
@@ -327,7 +328,7 @@ abstract class QueryResultsSuite {
     }
 
     private Map<String, Set<String>> indexes() throws SQLException {
-        Dialect dialect = Dialect.of(sink.url);
+        Dialect dialect = Dialects.of(sink.url);
         var connection = sink.database.getConnection();
         return Catalog.indexes(
                 connection,

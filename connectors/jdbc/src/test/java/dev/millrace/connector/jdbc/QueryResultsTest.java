@@ -3,7 +3,8 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
@@ -88,7 +89,7 @@ class QueryResultsTest {
         void the_index_serves_texts_and_nulls() throws Exception {
             send("sums", List.of(TEXT, TEXT), 1, "a", null);
             run();
-            Dialect dialect = Dialect.of(sink.url);
+            Dialect dialect = Dialects.of(sink.url);
             var columns = Catalog.find(sink.database.getConnection(), dialect, TableName.in(null, "sums"))
                     .columns();
             List<String> conditions = new ArrayList<>(dialect.isKey(columns.get("k0"), false));

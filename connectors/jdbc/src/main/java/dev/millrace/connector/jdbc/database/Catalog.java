@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
 import java.sql.SQLException;
@@ -91,8 +92,9 @@ public final class ConnectionConfig {
                         ConfigDef.Type.STRING,
                         "",
                         ConfigDef.Importance.LOW,
-                        "The kind of database behind a URL that does not tell it: postgresql, mysql, sqlite or h2. Such URLs can't"
-                                + " be checked, so the JVM must allow them with -D" + ALLOW_CODE + "=true.")
+                        "The kind of database behind a URL that does not tell it: " + Dialects.names("or")
+                                + ". Such URLs can't" + " be checked, so the JVM must allow them with -D" + ALLOW_CODE
+                                + "=true.")
                 .define(
                         DB_TIMEZONE,
                         ConfigDef.Type.STRING,
@@ -145,12 +147,12 @@ public final class ConnectionConfig {
 
     /** Finds the dialect. Messages show only the beginning of the URL, which may contain a password. */
     private static Dialect dialect(String url, String name) {
-        Dialect named = Dialect.named(name);
+        Dialect named = Dialects.named(name);
         if (named == null && !name.isBlank()) {
             throw new SettingException(
-                    DIALECT, "no dialect '" + Printable.line(name) + "'; known are postgresql, mysql, sqlite and h2");
+                    DIALECT, "no dialect '" + Printable.line(name) + "'; known are " + Dialects.names("and"));
         }
-        Dialect known = Dialect.of(url);
+        Dialect known = Dialects.of(url);
         if (known == null && named != null) {
             requireCodeAllowed(URL, "this URL, whose settings can't be checked,");
             return named;
@@ -160,7 +162,7 @@ public final class ConnectionConfig {
             throw new SettingException(
                     URL,
                     "no dialect for " + (kind.lookingAt() ? "'" + kind.group() + "'" : "this URL")
-                            + "; URLs may begin with " + Dialect.KNOWN);
+                            + "; URLs may begin with " + Dialects.urlPrefixes());
         }
         String runningCode = known.runningCode(url);
         if (runningCode != null) {

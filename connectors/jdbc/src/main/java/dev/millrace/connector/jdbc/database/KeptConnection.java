@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
+import dev.millrace.connector.jdbc.h2.EmbeddedH2;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -116,7 +118,7 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
      * drivers of a plugin's class loader.
      */
     private static Driver driver(List<String> names, String url) throws SQLException {
-        if (Dialect.of(url) == null) {
+        if (Dialects.of(url) == null) {
             for (Driver driver : ServiceLoader.load(Driver.class, KeptConnection.class.getClassLoader())) {
                 if (driver.acceptsURL(url)) {
                     return driver;

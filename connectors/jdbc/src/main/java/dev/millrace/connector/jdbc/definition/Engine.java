@@ -2,10 +2,7 @@ package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.PostgresDialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
@@ -36,28 +33,17 @@ public abstract class Engine {
         public static final Found NOTHING = new Found("", List.of(), List.of());
     }
 
-    final Dialect dialect;
-    final SqlTokens.Syntax syntax;
-    private final String name;
+    protected final Dialect dialect;
+    protected final SqlTokens.Syntax syntax;
 
-    Engine(String name, Dialect dialect, SqlTokens.Syntax syntax) {
-        this.name = name;
+    protected Engine(Dialect dialect, SqlTokens.Syntax syntax) {
+
         this.dialect = dialect;
         this.syntax = syntax;
     }
 
-    public static Engine of(Dialect dialect) {
-        if (dialect instanceof PostgresDialect) {
-            return new PostgresEngine(dialect);
-        }
-        if (dialect instanceof MySqlDialect) {
-            return new MySqlEngine(dialect);
-        }
-        return dialect instanceof SqliteDialect ? new SqliteEngine(dialect) : new H2Engine(dialect);
-    }
-
     public String name() {
-        return name;
+        return dialect.name();
     }
 
     public Dialect dialect() {
@@ -98,7 +84,7 @@ public abstract class Engine {
                 : "";
     }
 
-    String unlessUsual(String schema) {
+    protected String unlessUsual(String schema) {
         return usualSchema() == null || schema.equals(usualSchema()) ? "" : schema;
     }
 
@@ -303,17 +289,17 @@ public abstract class Engine {
     }
 
     /** Adds the rows of a query, each with a kind and a name. */
-    static void addAll(Query query, Omissions omissions) {
+    protected static void addAll(Query query, Omissions omissions) {
         query.map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
                 .forEach(row -> omissions.add(row.getKey(), row.getValue()));
     }
 
-    static String text(ResultSet row, int column) throws SQLException {
+    protected static String text(ResultSet row, int column) throws SQLException {
         return Objects.requireNonNullElse(row.getString(column), "");
     }
 
     /** Returns the names in a list of columns; none if it has an expression. A prefix's length and an order are ignored. */
-    List<String> plainColumns(String list) {
+    protected List<String> plainColumns(String list) {
         List<String> names = new ArrayList<>();
         for (String item : SqlTokens.items(list, syntax)) {
             List<Token> tokens = SqlTokens.of(item, syntax);

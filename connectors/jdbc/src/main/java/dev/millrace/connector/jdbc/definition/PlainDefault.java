@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.h2.H2Engine;
 import dev.millrace.rows.type.ValueType;
 import java.math.BigDecimal;
 import java.util.List;

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Splits SQL into words, numbers, quoted texts, signs and groups in parentheses. A group is one token. */
-final class SqlTokens {
+public final class SqlTokens {
 
     /** The quotes of one engine. */
-    record Syntax(String quotes, boolean escapesByBackslash) {}
+    public record Syntax(String quotes, boolean escapesByBackslash) {}
 
     private static final Pattern PLAIN = Pattern.compile(
             "(?s)--[^\\n]*+|/\\*.*?(?:\\*/|$)|\\d++(?:\\.\\d*+)?(?:[eE][-+]?\\d++)?|[\\p{L}_][\\p{L}\\p{N}_]*+|::|.");
@@ -26,13 +26,13 @@ final class SqlTokens {
     }
 
     /** A token, and where it begins. */
-    record Token(String text, int start) {
+    public record Token(String text, int start) {
 
-        boolean is(String word) {
+        public boolean is(String word) {
             return text.equalsIgnoreCase(word);
         }
 
-        boolean isGroup() {
+        public boolean isGroup() {
             return text.length() > 1 && text.charAt(0) == '(';
         }
 
@@ -40,29 +40,29 @@ final class SqlTokens {
             return Character.isLetter(text.codePointAt(0)) || text.charAt(0) == '_';
         }
 
-        boolean isComment() {
+        public boolean isComment() {
             return text.startsWith("--") || text.startsWith("/*");
         }
 
         /** Returns the text within its parentheses or quotes. */
-        String inside() {
+        public String inside() {
             String inner = text.substring(1, text.length() - 1);
             String quote = text.substring(0, 1);
             return isGroup() ? inner : inner.replace(quote + quote, quote);
         }
 
         /** Returns a name without its quotes. */
-        String name() {
+        public String name() {
             return isWord() || text.length() < 2 || Character.isDigit(text.charAt(0)) ? text : inside();
         }
 
-        int end() {
+        public int end() {
             return start + text.length();
         }
     }
 
     /** Returns the tokens. A quote or parenthesis without an end is a token of one sign. */
-    static List<Token> of(String sql, Syntax syntax) {
+    public static List<Token> of(String sql, Syntax syntax) {
         SqlTokens scanner = new SqlTokens(sql, syntax);
         List<Token> tokens = new ArrayList<>();
         for (int at = 0; at < sql.length(); ) {
@@ -76,7 +76,7 @@ final class SqlTokens {
     }
 
     /** Returns the items of a list, without the commas between them. */
-    static List<String> items(String list, Syntax syntax) {
+    public static List<String> items(String list, Syntax syntax) {
         List<String> items = new ArrayList<>();
         int start = 0;
         for (Token token : of(list, syntax)) {
@@ -90,7 +90,7 @@ final class SqlTokens {
     }
 
     /** Returns the position of the first token that is this word; -1 without one. */
-    static int indexOf(List<Token> tokens, String word) {
+    public static int indexOf(List<Token> tokens, String word) {
         return IntStream.range(0, tokens.size())
                 .filter(i -> tokens.get(i).is(word))
                 .findFirst()

@@ -3,13 +3,13 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.mysql.MySqlDialect;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ record ForeignValues(Database database, Dialect dialect, TableName table) {
             return hasValue(table, column.name());
         }
         Engine.Found found = database.describe(
-                handle -> handle.inTransaction(open -> Engine.of(dialect).readAny(open, table, new Omissions())));
+                handle -> handle.inTransaction(open -> dialect.engine().readAny(open, table, new Omissions())));
         return found.columns().stream()
                 .filter(each -> each.name().equals(column.name()) && each.sequence() == null)
                 .anyMatch(this::differsFromDefault);

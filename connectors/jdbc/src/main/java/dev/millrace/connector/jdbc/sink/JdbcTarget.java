@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ExpectedRows;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
@@ -10,9 +11,8 @@ import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.connect.verify.SinkTarget;
@@ -72,7 +72,7 @@ public final class JdbcTarget implements SinkTarget {
                         ? handle.select("SELECT file FROM pragma_database_list WHERE name = 'main'")
                                 .mapTo(String.class)
                                 .one()
-                        : Engine.of(config.dialect()).databaseId(handle)));
+                        : config.dialect().engine().databaseId(handle)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.sink.postgres.BulkStatements;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.postgres.bulk.BulkStatements;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.UnavailableValue;

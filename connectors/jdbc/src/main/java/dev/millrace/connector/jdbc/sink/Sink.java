@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
@@ -120,7 +119,7 @@ public final class Sink implements AutoCloseable {
                 notes.reload();
             });
         }
-        return new DescribedTables(database, Engine.of(config.dialect()), notes, rules, begun);
+        return new DescribedTables(database, config.dialect().engine(), notes, rules, begun);
     }
 
     /**

@@ -1,13 +1,13 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.mysql.MySqlDialect;
+import dev.millrace.connector.jdbc.mysql.log.MySqlLog;
+import dev.millrace.connector.jdbc.postgres.PostgresDialect;
+import dev.millrace.connector.jdbc.postgres.log.PostgresLog;
+import dev.millrace.connector.jdbc.postgres.log.SlotOwner;
+import dev.millrace.connector.jdbc.postgres.log.SlotRelease;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
-import dev.millrace.connector.jdbc.source.log.mysql.MySqlLog;
-import dev.millrace.connector.jdbc.source.log.postgres.PostgresLog;
-import dev.millrace.connector.jdbc.source.log.postgres.SlotOwner;
-import dev.millrace.connector.jdbc.source.log.postgres.SlotRelease;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.PostgresDialect;
 import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
@@ -10,7 +10,6 @@ import dev.millrace.connector.jdbc.source.row.NumericMapping;
 import dev.millrace.connector.jdbc.source.row.TimestampGranularity;
 import dev.millrace.connector.jdbc.source.row.TypeMapping;
 import dev.millrace.connector.jdbc.source.scan.Scan;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
@@ -137,7 +136,7 @@ public final class SourceConfig extends AbstractConfig {
                     SourceSettings.TOPIC_PREFIX, "is missing; set it to the topic for the query's rows");
         }
         String text = (plain + hidden).replaceFirst(";$", "");
-        String code = SourceDialect.of(connection.dialect()).runningCode(text);
+        String code = connection.dialect().reading().runningCode(text);
         if (code != null) {
             ConnectionConfig.requireCodeAllowed(SourceSettings.QUERY, "'" + code + "' in a query of this database");
         }
@@ -208,7 +207,7 @@ public final class SourceConfig extends AbstractConfig {
     Relations relationsOf(Database database) {
         Dialect dialect = connection.dialect();
         return new Relations(
-                new Session(database, SourceDialect.of(dialect), getInt(SourceSettings.QUERY_TIMEOUT_MS)), dialect);
+                new Session(database, dialect.reading(), getInt(SourceSettings.QUERY_TIMEOUT_MS)), dialect);
     }
 
     /** Returns whether this task reads the table, or is the first of those that share it. */

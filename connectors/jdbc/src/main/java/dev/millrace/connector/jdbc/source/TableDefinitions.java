@@ -49,7 +49,7 @@ final class TableDefinitions {
     TableDefinitions(SourceConfig config, Database database) {
         this.config = config;
         this.database = database;
-        this.engine = Engine.of(config.connection.dialect());
+        this.engine = config.connection.dialect().engine();
     }
 
     /** Takes the tables that a search has found, with their types, and those that are read. */

@@ -29,43 +29,43 @@ public record Column(String name, Schema type, boolean key) {
         return !key && type.isOptional();
     }
 
-    ValueType valueType() {
+    public ValueType valueType() {
         return ConnectTypes.valueType(type);
     }
 
-    boolean wantsNearestType() {
+    public boolean wantsNearestType() {
         return NearestType.isWanted(type);
     }
 
     /** Returns the same column for text. */
-    Column asText() {
+    public Column asText() {
         return new Column(name, Schema.STRING_SCHEMA, key);
     }
 
     /** Returns whether a timestamp comes as text with its zone. */
-    boolean isZoned() {
+    public boolean isZoned() {
         return ConnectTypes.logicalType(type) == LogicalType.ZONED_TIMESTAMP;
     }
 
     /** Returns whether later decimals may have any number of digits before and after the point. */
-    boolean hasAnyScale() {
+    public boolean hasAnyScale() {
         return ConnectTypes.logicalType(type) == LogicalType.VARIABLE_SCALE_DECIMAL
                 || (declaredPrecision() == 0 && scale() >= UNDECLARED_SCALE);
     }
 
     /** Returns the digits after the decimal point of a decimal. */
-    int scale() {
+    public int scale() {
         return Math.max(0, parameter(Decimal.SCALE_FIELD));
     }
 
     /** Returns the digits that the source's column has; 0 when the schema does not tell. */
-    int declaredPrecision() {
+    public int declaredPrecision() {
         int precision = parameter("connect.decimal.precision");
         return precision <= 0 ? 0 : precision + Math.max(0, -parameter(Decimal.SCALE_FIELD));
     }
 
     /** Returns the digits of a new decimal column. */
-    int precision() {
+    public int precision() {
         return Math.max(Math.max(DECIMAL_PRECISION, declaredPrecision()), scale());
     }
 

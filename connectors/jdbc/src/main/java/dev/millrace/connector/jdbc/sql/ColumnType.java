@@ -51,15 +51,15 @@ public record ColumnType(
         OTHER
     }
 
-    static ColumnType of(Kind kind, String name) {
+    public static ColumnType of(Kind kind, String name) {
         return of(kind, name, 0, ANY_SCALE);
     }
 
-    static ColumnType of(Kind kind, String name, int size, int scale) {
+    public static ColumnType of(Kind kind, String name, int size, int scale) {
         return new ColumnType(kind, name, size, scale, null);
     }
 
-    static ColumnType arrayOf(ColumnType element, String name) {
+    public static ColumnType arrayOf(ColumnType element, String name) {
         return new ColumnType(Kind.ARRAY, name, 0, 0, element);
     }
 

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
  * @param words in upper case, without the parentheses and their contents
  * @param numbers in the first parentheses
  */
-record DeclaredType(String text, String words, List<Integer> numbers) {
+public record DeclaredType(String text, String words, List<Integer> numbers) {
 
     private static final Pattern PARENTHESES = Pattern.compile("\\([^)]*\\)");
     private static final Pattern NUMBERS = Pattern.compile("\\( *(\\d{1,9}(?: *, *-?\\d{1,9})?) *\\)");
     private static final int MICROS = 6;
 
-    static DeclaredType of(String text) {
+    public static DeclaredType of(String text) {
         Matcher numbers = NUMBERS.matcher(text);
         return new DeclaredType(
                 text,
@@ -31,40 +31,40 @@ record DeclaredType(String text, String words, List<Integer> numbers) {
                         : List.of());
     }
 
-    int number(int index, int otherwise) {
+    public int number(int index, int otherwise) {
         return index < numbers.size() ? numbers.get(index) : otherwise;
     }
 
-    ColumnType as(Kind kind) {
+    public ColumnType as(Kind kind) {
         return ColumnType.of(kind, text);
     }
 
     /** Returns a type whose number is its length. */
-    ColumnType withLength(Kind kind, int otherwise) {
+    public ColumnType withLength(Kind kind, int otherwise) {
         return ColumnType.of(kind, text, number(0, otherwise), 0);
     }
 
     /** Returns a type whose number is the digits after the second. */
-    ColumnType withFraction(Kind kind, int otherwise) {
+    public ColumnType withFraction(Kind kind, int otherwise) {
         return ColumnType.of(kind, text, 0, number(0, otherwise));
     }
 
-    ColumnType decimal() {
+    public ColumnType decimal() {
         return ColumnType.of(Kind.DECIMAL, text, number(0, 0), number(1, 0));
     }
 
-    boolean isInterval() {
+    public boolean isInterval() {
         return words.equals("INTERVAL") || words.startsWith("INTERVAL ");
     }
 
-    ColumnType interval(int fractionDigits) {
+    public ColumnType interval(int fractionDigits) {
         int last = ColumnType.INTERVAL_FIELDS.indexOf(words.substring(words.lastIndexOf(' ') + 1));
         return ColumnType.of(
                 Kind.INTERVAL, text, last < 0 ? ColumnType.INTERVAL_FIELDS.size() - 1 : last, fractionDigits);
     }
 
     /** Returns the type by its name in standard SQL. */
-    ColumnType standard() {
+    public ColumnType standard() {
         return switch (words) {
             case "SMALLINT", "INTEGER", "BIGINT" -> as(Kind.WHOLE_NUMBER);
             case "NUMERIC", "DECIMAL" -> decimal();

@@ -21,7 +21,7 @@ public final class SqlText {
     }
 
     /** Starts a text with a date. The year has no sign. */
-    static StringBuilder date(int year, LocalDate date) {
+    public static StringBuilder date(int year, LocalDate date) {
         StringBuilder text = new StringBuilder(32);
         if (year > YEAR_MAX) {
             text.append(year / (YEAR_MAX + 1));
@@ -34,7 +34,7 @@ public final class SqlText {
     }
 
     /** Appends a time of day to a date, with as many digits after the second as it needs. */
-    static StringBuilder appendTime(StringBuilder text, LocalTime time) {
+    public static StringBuilder appendTime(StringBuilder text, LocalTime time) {
         appendPair(text.append(' '), time.getHour());
         appendPair(text.append(':'), time.getMinute());
         appendPair(text.append(':'), time.getSecond());

@@ -1,2 +1,2 @@
-/** The statements, types and errors of each kind of database. */
+/** The names, columns, keys and types of tables, as plain values that all databases share. */
 package dev.millrace.connector.jdbc.sql;

@@ -2,7 +2,8 @@ package dev.millrace.connector.jdbc.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -30,7 +31,7 @@ class CatalogTest {
 
     /** Returns H2's dialect, whose first query looks for the types in a table that is gone. */
     private static Dialect losingTheTableOnce() {
-        Dialect h2 = Dialect.of(URL);
+        Dialect h2 = Dialects.of(URL);
         var first = new AtomicBoolean(true);
         return (Dialect) Proxy.newProxyInstance(
                 Dialect.class.getClassLoader(),

@@ -2,10 +2,10 @@ package dev.millrace.connector.jdbc.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.sql.H2Dialect;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.PostgresDialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.h2.H2Dialect;
+import dev.millrace.connector.jdbc.mysql.MySqlDialect;
+import dev.millrace.connector.jdbc.postgres.PostgresDialect;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FragmentsTest {
 
-    private static final Fragments POSTGRES = Engine.of(new PostgresDialect()).fragments();
+    private static final Fragments POSTGRES = new PostgresDialect().engine().fragments();
 
     @ParameterizedTest
     @ValueSource(
@@ -56,11 +56,11 @@ class FragmentsTest {
 
     @Test
     void reads_the_quotes_of_each_engine() {
-        assertThat(Engine.of(new SqliteDialect()).fragments().isHarmless("[']); DROP TABLE orders; --']"))
+        assertThat(new SqliteDialect().engine().fragments().isHarmless("[']); DROP TABLE orders; --']"))
                 .isFalse();
-        assertThat(Engine.of(new MySqlDialect()).fragments().isHarmless("1 # the rest"))
+        assertThat(new MySqlDialect().engine().fragments().isHarmless("1 # the rest"))
                 .isFalse();
-        assertThat(Engine.of(new H2Dialect()).fragments().isHarmless("1 // the rest"))
+        assertThat(new H2Dialect().engine().fragments().isHarmless("1 // the rest"))
                 .isFalse();
     }
 

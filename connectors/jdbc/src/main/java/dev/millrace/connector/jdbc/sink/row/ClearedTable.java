@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.SqlTypes;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

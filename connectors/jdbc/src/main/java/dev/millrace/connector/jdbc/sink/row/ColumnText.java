@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.PostgresText;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;

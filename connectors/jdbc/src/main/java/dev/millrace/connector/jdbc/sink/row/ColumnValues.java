@@ -2,9 +2,9 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.SqlTypes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;

@@ -4,11 +4,11 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.h2.H2Dialect;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.H2Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
@@ -73,7 +73,7 @@ public final class Mismatches {
 
     public Mismatches(Database database, Dialect dialect, RowRules rules, Tables tables) {
         this.database = database;
-        this.engine = Engine.of(dialect);
+        this.engine = dialect.engine();
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);

@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.mysql.MySqlDialect;
+import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.PostgresText;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.TimeText;
 import java.sql.PreparedStatement;

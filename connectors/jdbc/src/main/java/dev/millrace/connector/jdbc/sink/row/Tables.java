@@ -2,12 +2,11 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.table.ChangedColumns;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
 import dev.millrace.connector.jdbc.sql.Column;
-import dev.millrace.connector.jdbc.sql.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
@@ -215,7 +214,7 @@ public final class Tables {
     /** Returns a shape whose fields each have a column of their own. */
     Shape merged(Shape shape) throws RowException {
         Catalog.Table table = find(shape.table());
-        boolean ignoresCase = rules.foldsNames() || Engine.of(dialect).columnsIgnoreCase();
+        boolean ignoresCase = rules.foldsNames() || dialect.engine().columnsIgnoreCase();
         return shape.merged(name -> {
             String column =
                     table == null ? null : Catalog.match(name, table.columns().keySet());

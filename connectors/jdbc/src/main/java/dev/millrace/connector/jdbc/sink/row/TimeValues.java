@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.connector.jdbc.dialect.SqlTypes.OtherTimeText;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.SqlText;
-import dev.millrace.connector.jdbc.sql.SqlTypes.OtherTimeText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.value.TimeText;

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.definition.Engine;
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.Constraint;

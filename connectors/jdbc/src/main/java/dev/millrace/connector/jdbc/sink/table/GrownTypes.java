@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc.sink.table;
 
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.SqlTypes;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
+import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;

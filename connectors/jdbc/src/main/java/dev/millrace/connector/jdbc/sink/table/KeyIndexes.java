@@ -2,8 +2,7 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.definition.Engine;
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.table.Constraint;
@@ -32,7 +31,7 @@ public final class KeyIndexes {
     private final Dialect dialect;
 
     public KeyIndexes(Database database, Dialect dialect) {
-        this.statements = new Statements(database, Engine.of(dialect));
+        this.statements = new Statements(database, dialect.engine());
         this.dialect = dialect;
     }
 

@@ -1,8 +1,7 @@
 package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.definition.Engine;
-import dev.millrace.connector.jdbc.sql.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.table.RecordJson;
@@ -111,7 +110,7 @@ public final class TableNotes {
     }
 
     private String idOf(TableName table) {
-        return database.call(handle -> Engine.of(dialect).tableId(handle, table));
+        return database.call(handle -> dialect.engine().tableId(handle, table));
     }
 
     String storeId() {
@@ -136,7 +135,7 @@ public final class TableNotes {
             TableNote.Made made = note.made();
             if (made != null && !made.storeId().equals(storeId) && isStillMade(note)) {
                 List<String> types = database.call(handle -> made.types().stream()
-                        .map(type -> Engine.of(dialect).typeName(handle, type))
+                        .map(type -> dialect.engine().typeName(handle, type))
                         .toList());
                 replace(
                         note,

@@ -14,15 +14,15 @@ public record ColumnSize(long bytesMax, String sql) {
     /** Of a number, a time or another short value, with the driver's objects for it. */
     public static final int SHORT_BYTES = 48;
 
-    static final long UNLIMITED = Integer.MAX_VALUE;
+    public static final long UNLIMITED = Integer.MAX_VALUE;
 
     /** An element of an array becomes several objects, however short its text is. */
-    static final int ELEMENT_BYTES = 128;
+    public static final int ELEMENT_BYTES = 128;
 
     private static final int CHARACTER_BYTES_MAX = 4;
 
     /** Returns the limit that the declared length or precision sets. */
-    static long declaredBytes(ResultSetMetaData columns, int column, ResultType type) throws SQLException {
+    public static long declaredBytes(ResultSetMetaData columns, int column, ResultType type) throws SQLException {
         int length = columns.getPrecision(column);
         long bytes =
                 switch (type.kind()) {

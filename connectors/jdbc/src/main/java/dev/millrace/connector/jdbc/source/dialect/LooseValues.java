@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** Converts values of columns that also accept other values than their type's. Those are returned unchanged. */
-final class LooseValues {
+public final class LooseValues {
 
     private static final Pattern TIME_OF_DAY = Pattern.compile("([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,9})?)?");
 
@@ -22,12 +22,12 @@ final class LooseValues {
 
     private LooseValues() {}
 
-    static Object bool(long number) {
+    public static Object bool(long number) {
         return number == 0 || number == 1 ? (Object) (number == 1) : (Object) number;
     }
 
     /** Returns a decimal; the text of NaN, an infinity, or a number with more digits than any target holds. */
-    static Object decimal(Object number) {
+    public static Object decimal(Object number) {
         try {
             return Numbers.toDecimal(number);
         } catch (ValueException e) {
@@ -36,7 +36,7 @@ final class LooseValues {
     }
 
     /** Returns the text that a driver has decoded from a column, or the column's bytes if they are no UTF-8. */
-    static Object text(String decoded, ResultSet row, int column) throws SQLException {
+    public static Object text(String decoded, ResultSet row, int column) throws SQLException {
         if (decoded.indexOf(REPLACEMENT) < 0) {
             return decoded;
         }
@@ -45,7 +45,7 @@ final class LooseValues {
     }
 
     /** Returns a date, or a timestamp with or without an offset. */
-    static Object dated(String text) {
+    public static Object dated(String text) {
         try {
             Temporal time = TimeText.parse(text);
             return time != null && time.isSupported(ChronoField.YEAR) ? time : text;
@@ -54,7 +54,7 @@ final class LooseValues {
         }
     }
 
-    static Object time(String text) {
+    public static Object time(String text) {
         return TIME_OF_DAY.matcher(text).matches() ? LocalTime.parse(text) : text;
     }
 }

@@ -14,11 +14,11 @@ public record ResultType(ValueKind kind, int precision, int scale, boolean array
     /** Connect's decimals need a scale. This one leaves 20 digits before the point in a DECIMAL(38). */
     private static final int UNDECLARED_SCALE = 18;
 
-    static ResultType of(ValueKind kind) {
+    public static ResultType of(ValueKind kind) {
         return of(kind, 0, 0);
     }
 
-    static ResultType of(ValueKind kind, int precision, int scale) {
+    public static ResultType of(ValueKind kind, int precision, int scale) {
         return kind == ValueKind.DECIMAL
                 ? new ResultType(kind, precision, precision == 0 ? UNDECLARED_SCALE : scale, false)
                 : new ResultType(kind, 0, 0, false);
@@ -34,7 +34,7 @@ public record ResultType(ValueKind kind, int precision, int scale, boolean array
                 : of(ValueKind.of(value));
     }
 
-    ResultType asArray() {
+    public ResultType asArray() {
         return new ResultType(kind, precision, scale, true);
     }
 

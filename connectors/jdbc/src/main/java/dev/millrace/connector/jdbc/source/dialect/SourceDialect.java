@@ -1,9 +1,5 @@
 package dev.millrace.connector.jdbc.source.dialect;
 
-import dev.millrace.connector.jdbc.sql.Dialect;
-import dev.millrace.connector.jdbc.sql.MySqlDialect;
-import dev.millrace.connector.jdbc.sql.PostgresDialect;
-import dev.millrace.connector.jdbc.sql.SqliteDialect;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -30,16 +26,6 @@ public interface SourceDialect {
             .appendPattern("uuuu-MM-dd HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 6, true)
             .toFormatter(Locale.ROOT);
-
-    static SourceDialect of(Dialect dialect) {
-        if (dialect instanceof PostgresDialect) {
-            return new PostgresSourceDialect();
-        }
-        if (dialect instanceof MySqlDialect) {
-            return new MySqlSourceDialect();
-        }
-        return dialect instanceof SqliteDialect ? new SqliteSourceDialect() : new H2SourceDialect();
-    }
 
     /** Returns statements that prepare a new connection for reading. */
     default List<String> setUp() {

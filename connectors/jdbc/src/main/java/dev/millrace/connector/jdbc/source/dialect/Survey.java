@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record Survey(String aggregate, Function<String, @Nullable ResultType> widest) {
 
     /** Returns the survey of a boolean column that may hold other numbers. */
-    static Survey ofBoolean(String isOtherNumber, ValueKind numbers) {
+    public static Survey ofBoolean(String isOtherNumber, ValueKind numbers) {
         return new Survey("MAX(" + isOtherNumber + ")", found -> found.equals("1") ? ResultType.of(numbers) : null);
     }
 }

@@ -40,7 +40,7 @@ public enum ValueKind {
                 .orElseThrow();
     }
 
-    Class<?> javaClass() {
+    public Class<?> javaClass() {
         return javaClass;
     }
 
@@ -51,7 +51,7 @@ public enum ValueKind {
                 || (value instanceof SpecialDate && isDated());
     }
 
-    boolean isDated() {
+    public boolean isDated() {
         return this == DATE || this == TIMESTAMP || this == TIMESTAMP_WITH_ZONE;
     }
 }

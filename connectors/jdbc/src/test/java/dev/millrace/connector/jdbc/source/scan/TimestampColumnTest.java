@@ -2,9 +2,8 @@ package dev.millrace.connector.jdbc.source.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.h2.H2Dialect;
 import dev.millrace.connector.jdbc.source.dialect.ValueKind;
-import dev.millrace.connector.jdbc.sql.H2Dialect;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +20,7 @@ class TimestampColumnTest {
         "DATE, 2024-03-01T23:30:00Z, 2024-03-02"
     })
     void stays_before_every_value_that_can_still_be_written(ValueKind kind, Instant now, String expected) {
-        TimestampColumn column =
-                new TimestampColumn(kind, ZoneId.of("Europe/Berlin"), SourceDialect.of(new H2Dialect()));
+        TimestampColumn column = new TimestampColumn(kind, ZoneId.of("Europe/Berlin"), new H2Dialect().reading());
         assertThat(column.lowestValueFrom(now)).isEqualTo(expected);
     }
 }

@@ -1,0 +1,388 @@
+package dev.millrace.connector.jdbc.mysql;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.SqlTokens;
+import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.Sequence;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of MySQL and MariaDB. It reads SHOW CREATE TABLE: their information schemas differ, and quote defaults ambiguously. */
+final class MySqlEngine extends Engine {
+
+    /** Each of these words ends the clause of a column before it. */
+    private static final Set<String> CLAUSES = Set.of(
+            "CHARACTER",
+            "COLLATE",
+            "GENERATED",
+            "NOT",
+            "NULL",
+            "DEFAULT",
+            "ON",
+            "AUTO_INCREMENT",
+            "INVISIBLE",
+            "COMMENT",
+            "CHECK",
+            "WITH",
+            "WITHOUT");
+
+    private static final Set<String> KEYS =
+            Set.of("PRIMARY", "UNIQUE", "KEY", "FULLTEXT", "SPATIAL", "VECTOR", "CONSTRAINT", "PERIOD");
+    private static final Pattern OPTIONS = Pattern.compile("DEFAULT CHARSET=\\w+( COLLATE=\\w+)?");
+    private static final Pattern WIDEST_CHARSET = Pattern.compile("utf8mb4(_\\w+)?$");
+    private static final Pattern NEXT_NUMBER = Pattern.compile(" AUTO_INCREMENT=(\\d{1,18}) ");
+    private static final Pattern LENGTH = Pattern.compile("(?:var)?char\\((\\d+)\\)");
+
+    /** Parentheses would make an expression of these. */
+    private static final Pattern PLAIN_DEFAULT =
+            Pattern.compile("(?i)-?[\\d.]+|current_timestamp(\\(\\d?\\))?|0x\\p{XDigit}+|[bx]'\\w*'");
+
+    /** The error by which an upsert spares another row, and that of MySQL's checks. */
+    private static final Set<Integer> OF_CONSTRAINT = Set.of(1242, 3819);
+
+    /** The column for decimals without a scale. Its zeros are no part of their values. */
+    private static final String ANY_SCALE = "DECIMAL(65,30)";
+
+    private static final int INDEXED_CHARACTERS_MAX = 768;
+    private static final int USUAL_CHARACTERS = 255;
+    private static final int PREFIX_CHARACTERS = 191;
+
+    MySqlEngine(Dialect dialect) {
+        super(dialect, new SqlTokens.Syntax("'\"`", true));
+    }
+
+    /** The parts of a CREATE TABLE statement. */
+    private record Shown(List<String> items, String options) {}
+
+    private Shown show(Handle handle, TableName table) {
+        String sql = handle.select("SHOW CREATE TABLE " + dialect.quote(table))
+                .map((row, context) -> text(row, 2))
+                .one();
+        Token list = SqlTokens.of(sql, syntax).stream()
+                .filter(Token::isGroup)
+                .findFirst()
+                .orElseThrow();
+        return new Shown(SqlTokens.items(list.inside(), syntax), sql.substring(list.end()));
+    }
+
+    @Override
+    public Found read(Handle handle, TableName table, Omissions omissions) {
+        Shown shown = show(handle, table);
+        Matcher options = OPTIONS.matcher(shown.options());
+        String charset = options.find() ? options.group() : "";
+        Matcher next = NEXT_NUMBER.matcher(shown.options());
+        long last = next.find() ? Long.parseLong(next.group(1)) - 1 : 0;
+        List<ColumnDefinition> columns = new ArrayList<>();
+        List<Constraint> constraints = new ArrayList<>();
+        for (String item : shown.items()) {
+            List<Token> tokens = SqlTokens.of(item, syntax);
+            if (!KEYS.contains(tokens.get(0).text())) {
+                columns.add(column(
+                        item,
+                        tokens,
+                        charset,
+                        last,
+                        clause -> omissions.add(
+                                clause, table.table() + "." + tokens.get(0).name())));
+            } else if (tokens.get(0).is("PERIOD") || tokens.get(0).is("VECTOR")) {
+                omissions.add(tokens.get(0).is("PERIOD") ? "period of" : "vector index of", table.table());
+            } else {
+                Constraint constraint = constraint(item, tokens);
+                if (tokens.get(tokens.size() - 1).text().contains("NOT ENFORCED")) {
+                    omissions.add("check", constraint.name());
+                    continue;
+                }
+                constraints.add(constraint);
+                if (constraint.parent() == null
+                        && !tokens.get(tokens.size() - 1).isGroup()) {
+                    omissions.add("options of", constraint.name().isEmpty() ? table.table() : constraint.name());
+                }
+            }
+        }
+        Map.of("PARTITION BY", "partitioning of", "SYSTEM VERSIONING", "history of", " COMMENT=", "comments of")
+                .entrySet()
+                .stream()
+                .filter(option -> shown.options().contains(option.getKey()))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .forEach(kind -> omissions.add(kind, table.table()));
+        if (!shown.options().contains("ENGINE=InnoDB") || shown.options().contains("ROW_FORMAT=")) {
+            omissions.add("storage settings of", table.table());
+        }
+        addAll(
+                handle.select(
+                        "SELECT 'trigger', TRIGGER_NAME FROM information_schema.TRIGGERS WHERE EVENT_OBJECT_SCHEMA = ? AND EVENT_OBJECT_TABLE = ?",
+                        table.parts().get(0),
+                        table.table()),
+                omissions);
+        return new Found(charset, columns, constraints);
+    }
+
+    private ColumnDefinition column(
+            String sql, List<Token> tokens, String charset, long last, Consumer<String> omitted) {
+        Map<String, String> clauses = clauses(sql, tokens);
+        if (clauses.containsKey("GENERATED")) {
+            omitted.accept("expression of generated column");
+        }
+        if (clauses.keySet().stream().anyMatch(clause -> clause.matches("/\\*!\\d+ SRID.*"))) {
+            omitted.accept("SRID of");
+        }
+        if (clauses.containsKey("COMMENT")) {
+            omitted.accept("comment of");
+        }
+        String type = clauses.getOrDefault("", "");
+        // MariaDB's JSON is a long text with this check.
+        boolean isJson = clauses.getOrDefault("CHECK", "").matches("CHECK \\(json_valid\\([^()]*\\)\\)")
+                && type.equals("longtext");
+        if (clauses.containsKey("CHECK") && !isJson) {
+            omitted.accept("check of");
+        }
+        String collation = joined(clauses, "CHARACTER", "COLLATE");
+        Matcher length = LENGTH.matcher(type);
+        String defaultValue = clauses.getOrDefault("DEFAULT", "").replaceFirst("^DEFAULT ", "");
+        return new ColumnDefinition(
+                tokens.get(0).name(),
+                isJson ? "json" : type,
+                length.matches() ? Long.parseLong(length.group(1)) : 0,
+                isJson || charset.endsWith(" " + collation.replace(' ', '=')) ? "" : collation,
+                clauses.containsKey("NOT"),
+                defaultValue.equals("NULL") ? "" : defaultValue,
+                joined(clauses, "ON", "INVISIBLE"),
+                clauses.containsKey("AUTO_INCREMENT") ? new Sequence(Sequence.Kind.IDENTITY, "", "", "", last) : null,
+                List.of());
+    }
+
+    private static String joined(Map<String, String> clauses, String... names) {
+        return Stream.of(names).filter(clauses::containsKey).map(clauses::get).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the clauses after a column's name by their first word; the type has none. */
+    private static Map<String, String> clauses(String sql, List<Token> tokens) {
+        Map<String, String> clauses = new HashMap<>();
+        String clause = "";
+        int start = tokens.get(1).start();
+        for (int i = 1; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            boolean continues =
+                    i == 1 || tokens.get(i - 1).is("NOT") || tokens.get(i - 1).is("DEFAULT");
+            if (token.isComment() || (!continues && CLAUSES.contains(token.text()))) {
+                clause = token.text();
+                start = token.start();
+            }
+            clauses.put(clause, sql.substring(start, token.end()));
+            if (token.isComment() && token.text().contains("INVISIBLE")) {
+                clauses.put("INVISIBLE", "INVISIBLE");
+            }
+        }
+        return clauses;
+    }
+
+    private Constraint constraint(String sql, List<Token> tokens) {
+        List<Token> lists = tokens.stream().filter(Token::isGroup).toList();
+        Token first = lists.get(0);
+        List<String> columns = plainColumns(first.inside());
+        if (tokens.get(0).is("CONSTRAINT") && tokens.get(2).is("FOREIGN")) {
+            int parent = tokens.indexOf(lists.get(1)) - 1;
+            String database =
+                    tokens.get(parent - 1).is(".") ? tokens.get(parent - 2).name() : "";
+            return new Constraint(
+                    Constraint.Kind.FOREIGN_KEY,
+                    tokens.get(1).name(),
+                    columns,
+                    sql.substring(lists.get(1).end()).strip(),
+                    new Constraint.Parent(
+                            database,
+                            tokens.get(parent).name(),
+                            plainColumns(lists.get(1).inside())));
+        }
+        if (tokens.get(0).is("CONSTRAINT")) {
+            return new Constraint(
+                    Constraint.Kind.CHECK, tokens.get(1).name(), List.of(), "CHECK " + first.text(), null);
+        }
+        if (tokens.get(0).is("PRIMARY")) {
+            return new Constraint(Constraint.Kind.PRIMARY_KEY, "", columns, "PRIMARY KEY " + first.text(), null);
+        }
+        Constraint.Kind kind = Constraint.Kind.valueOf(
+                tokens.get(0).is("KEY") ? "INDEX" : tokens.get(0).text() + "_INDEX");
+        boolean isPlain = kind == Constraint.Kind.INDEX || kind == Constraint.Kind.UNIQUE_INDEX;
+        return new Constraint(
+                kind, tokens.get(tokens.indexOf(first) - 1).name(), isPlain ? columns : List.of(), first.text(), null);
+    }
+
+    @Override
+    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {
+        for (String schema : schemas) {
+            addAll(handle.select("""
+                            SELECT LOWER(ROUTINE_TYPE), ROUTINE_NAME FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?
+                            UNION ALL SELECT 'event', EVENT_NAME FROM information_schema.EVENTS WHERE EVENT_SCHEMA = ?""", schema, schema), omissions);
+        }
+    }
+
+    /** Only utf8mb4 holds the text of all other character sets. */
+    @Override
+    public String wholeType(ColumnDefinition column, String tableOptions) {
+        Matcher widest = WIDEST_CHARSET.matcher(column.collation().isEmpty() ? tableOptions : column.collation());
+        return column.type().matches("(var)?char.*|\\w*text") && widest.find()
+                ? column.type() + " CHARACTER SET utf8mb4"
+                        + (widest.group(1) == null ? "" : " COLLATE " + widest.group())
+                : column.type();
+    }
+
+    @Override
+    public boolean columnsIgnoreCase() {
+        return true;
+    }
+
+    @Override
+    public boolean areOptions(String sql) {
+        return OPTIONS.matcher(sql).matches();
+    }
+
+    /** Both servers have this collation, and it takes no two letters for one. */
+    @Override
+    public String plainOptions() {
+        return "DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin";
+    }
+
+    @Override
+    public String defaultClause(String expression) {
+        boolean isPlain = PLAIN_DEFAULT.matcher(expression).matches()
+                || SqlTokens.of(expression, syntax).size() == 1;
+        return isPlain ? " DEFAULT " + expression : super.defaultClause(expression);
+    }
+
+    @Override
+    public String currentTimestamp() {
+        return "CURRENT_TIMESTAMP(6)";
+    }
+
+    @Override
+    public @Nullable String indexedText(long length) {
+        return length <= INDEXED_CHARACTERS_MAX
+                ? MySqlDialect.exactText(length == 0 ? USUAL_CHARACTERS : length)
+                : null;
+    }
+
+    @Override
+    public @Nullable String longestIndexedText() {
+        return indexedText(INDEXED_CHARACTERS_MAX);
+    }
+
+    @Override
+    public String indexPart(TableColumn column) {
+        return super.indexPart(column)
+                + (column.type().name().matches("\\w*(TEXT|BLOB)") ? "(" + PREFIX_CHARACTERS + ")" : "");
+    }
+
+    @Override
+    public @Nullable String sequenceClause(String column, Sequence sequence, boolean own, List<String> key) {
+        return key.indexOf(column) == 0 ? " AUTO_INCREMENT" : null;
+    }
+
+    /** Inserts move the counter themselves. */
+    @Override
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
+        long last = used.getMax();
+        if (last > sequence.last() && last < Long.MAX_VALUE) {
+            Matcher next = NEXT_NUMBER.matcher(show(handle, table).options());
+            if (!next.find() || Long.parseLong(next.group(1)) <= last) {
+                execute(handle, "ALTER TABLE " + dialect.quote(table) + " AUTO_INCREMENT = " + (last + 1));
+            }
+        }
+    }
+
+    /** With its own check, the server would copy the whole table for each key. It still gives the reason for a refusal. */
+    @Override
+    public void addForeignKey(Handle handle, String statement, String orphans) {
+        int checks = handle.select("SELECT @@foreign_key_checks")
+                .mapTo(Integer.class)
+                .one();
+        execute(
+                handle,
+                "SET foreign_key_checks = "
+                        + (handle.select(orphans)
+                                        .mapTo(Integer.class)
+                                        .findFirst()
+                                        .isPresent()
+                                ? 1
+                                : 0));
+        try {
+            execute(handle, statement);
+        } finally {
+            execute(handle, "SET foreign_key_checks = " + checks);
+        }
+    }
+
+    @Override
+    public String drop(TableName table, Constraint constraint) {
+        String words =
+                switch (constraint.kind()) {
+                    case FOREIGN_KEY -> "FOREIGN KEY";
+                    case CHECK -> "CONSTRAINT";
+                    default -> "INDEX";
+                };
+        return "ALTER TABLE " + dialect.quote(table) + " DROP " + words + " " + dialect.quote(constraint.name());
+    }
+
+    @Override
+    public boolean isOfConstraint(SQLException failure) {
+        return super.isOfConstraint(failure) || OF_CONSTRAINT.contains(failure.getErrorCode());
+    }
+
+    /** MODIFY replaces all of a column's definition. */
+    @Override
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        for (String item : show(handle, table).items()) {
+            List<Token> tokens = SqlTokens.of(item, syntax);
+            if (tokens.get(0).name().equals(column.name())
+                    && !KEYS.contains(tokens.get(0).text())) {
+                Map<String, String> clauses = clauses(item, tokens);
+                boolean isText = type.matches("(?is)\\w*(CHAR|TEXT|ENUM|SET)\\b.*");
+                String collation =
+                        !isText || type.contains("CHARACTER SET") ? "" : joined(clauses, "CHARACTER", "COLLATE");
+                execute(
+                        handle,
+                        "ALTER TABLE " + dialect.quote(table) + " MODIFY " + dialect.quote(column.name()) + " " + type
+                                + " " + collation + " "
+                                + joined(
+                                        clauses,
+                                        "NOT",
+                                        "NULL",
+                                        "DEFAULT",
+                                        "ON",
+                                        "AUTO_INCREMENT",
+                                        "INVISIBLE",
+                                        "COMMENT",
+                                        "CHECK"));
+            }
+        }
+        if (column.type().name().equals(ANY_SCALE)
+                && dialect.types().existing(type).kind() == ColumnType.Kind.TEXT) {
+            String name = dialect.quote(column.name());
+            execute(
+                    handle,
+                    "UPDATE " + dialect.quote(table) + " SET " + name
+                            + " = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM " + name + "))");
+        }
+    }
+}

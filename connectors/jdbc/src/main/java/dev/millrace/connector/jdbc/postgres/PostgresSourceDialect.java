@@ -1,0 +1,250 @@
+package dev.millrace.connector.jdbc.postgres;
+
+import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.source.dialect.ResultType;
+import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.source.dialect.Transfer;
+import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.rows.value.UsualText;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.time.DateTimeException;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGStatement;
+
+/** Reads PostgreSQL. */
+final class PostgresSourceDialect implements SourceDialect {
+
+    private static final int SCALE_MAX = 1000;
+
+    /** Decimals up to this precision and scale need no check of their size. */
+    private static final int SHORT_DIGITS = 38;
+
+    /** Types whose text is short, though the driver reports no length. */
+    private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
+
+    @Override
+    public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
+        String name = columns.getColumnTypeName(column);
+        boolean array = columns.getColumnType(column) == Types.ARRAY;
+        int scale = columns.getScale(column);
+        // The driver reports a negative scale as a large one.
+        int precision = scale < 0 || scale > SCALE_MAX ? 0 : columns.getPrecision(column);
+        ResultType type = ResultType.of(kind(array ? name.substring(1) : name), precision, scale);
+        return array ? type.asArray() : type;
+    }
+
+    private static ValueKind kind(String name) {
+        return switch (name) {
+            case "bool" -> ValueKind.BOOLEAN;
+            case "int2", "smallserial" -> ValueKind.INT16;
+            case "int4", "serial" -> ValueKind.INT32;
+            case "int8", "bigserial", "oid" -> ValueKind.INT64;
+            case "float4" -> ValueKind.FLOAT32;
+            case "float8" -> ValueKind.FLOAT64;
+            case "numeric" -> ValueKind.DECIMAL;
+            case "json", "jsonb" -> ValueKind.JSON;
+            case "bytea" -> ValueKind.BYTES;
+            case "date" -> ValueKind.DATE;
+            case "time" -> ValueKind.TIME;
+            case "timetz" -> ValueKind.TIME_WITH_ZONE;
+            case "timestamp" -> ValueKind.TIMESTAMP;
+            case "timestamptz" -> ValueKind.TIMESTAMP_WITH_ZONE;
+            default -> ValueKind.TEXT;
+        };
+    }
+
+    /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
+    @Override
+    public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
+        // The driver decodes short decimals without a string. The text is needed for NaN, infinities and the longest
+        // ones.
+        if (kind == ValueKind.DECIMAL
+                && row.getObject(column) instanceof BigDecimal number
+                && number.scale() >= 0
+                && number.scale() <= SHORT_DIGITS
+                && number.precision() <= SHORT_DIGITS) {
+            return number;
+        }
+        if (!kind.isDated()) {
+            Object value = SourceDialect.super.read(row, column, kind);
+            return LocalTime.MAX.equals(value) || OffsetTime.MAX.equals(value) ? row.getString(column) : value;
+        }
+        String text = row.getString(column);
+        Temporal usual = text == null ? null : UsualText.time(text);
+        if (kind.javaClass().isInstance(usual)) { // The driver takes several times as long.
+            return usual instanceof OffsetDateTime zoned ? zoned.withOffsetSameInstant(ZoneOffset.UTC) : usual;
+        }
+        try {
+            if (!(SourceDialect.super.read(row, column, kind) instanceof Temporal time)) {
+                return null;
+            }
+            return switch (time.get(ChronoField.YEAR)) {
+                case Year.MAX_VALUE -> SpecialDate.INFINITY;
+                case Year.MIN_VALUE -> SpecialDate.NEGATIVE_INFINITY;
+                default -> time;
+            };
+        } catch (DateTimeException e) {
+            return text;
+        }
+    }
+
+    /** The text of an array that does not begin at 1 has its bounds in front. */
+    @Override
+    public @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
+        String text = row.getString(column);
+        return text == null || text.startsWith("[") ? text : SourceDialect.super.readArray(row, column, type);
+    }
+
+    /** The length of text and bytes is in their header. {@code pg_column_size} is of no use: it is the compressed size. */
+    @Override
+    public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        String name = columns.getColumnTypeName(column);
+        ResultType type = type(columns, column);
+        String sql = "octet_length(" + (name.equals("bytea") || name.equals("bpchar") ? expression : asText(expression))
+                + ")";
+        return new ColumnSize(
+                SHORT_TYPES.contains(name) ? ColumnSize.SHORT_BYTES : ColumnSize.declaredBytes(columns, column, type),
+                type.array()
+                        ? sql + " + CAST(cardinality(" + expression + ") AS bigint) * " + ColumnSize.ELEMENT_BYTES
+                        : sql);
+    }
+
+    /** The driver's {@code adaptiveFetch} guesses from earlier rows, and its {@code maxResultBuffer} ends the connection. */
+    @Override
+    public Transfer transfer(Connection connection) {
+        return Transfer.PADDED_BATCHES;
+    }
+
+    /**
+     * From its sixth use, the driver would keep a statement on the server. That fails once the table has other columns, and its binary
+     * results have other texts for points and arrays, and no time 24:00.
+     */
+    @Override
+    public void limitFetches(Statement statement, int rows) throws SQLException {
+        statement.setFetchSize(rows);
+        if (statement.getClass().getName().startsWith("org.postgresql.")) {
+            statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+        }
+    }
+
+    /** The isolation may stay as it is: one statement reads the rows. */
+    @Override
+    public void isolate(Connection connection, int isolation) throws SQLException {
+        connection.setReadOnly(true);
+    }
+
+    /** Outside a transaction, the driver loads a whole result. */
+    @Override
+    public boolean needsTransaction(int isolation) {
+        return true;
+    }
+
+    /**
+     * The planner expects a thousand rows of padding for each row, and would compile each statement. A synchronized scan
+     * begins where the last one has stopped, so a table without a key would change its order. Without extra digits, floats are rounded.
+     */
+    @Override
+    public List<String> setUpSnapshot() {
+        return List.of("SELECT set_config(name, value, true)"
+                + " FROM (VALUES ('jit', 'off'), ('synchronize_seqscans', 'off'), ('extra_float_digits', '3')) s (name, value)"
+                + " WHERE current_setting(name, true) ~ '^(on|0|-.*)$'");
+    }
+
+    @Override
+    public String clockQuery() {
+        return "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS bigint)";
+    }
+
+    /**
+     * Reads the locks, which every user may see. A transaction locks its virtual id from its start, and a table or sequence from
+     * before its first write or {@code nextval}. A prepared transaction keeps id and locks without a process. Autovacuum has no
+     * user.
+     */
+    @Override
+    public String openTransactionsQuery(boolean writersOnly) {
+        String writers = "l.mode = 'RowExclusiveLock' AND l.database = d.oid";
+        return """
+                SELECT DISTINCT 'virtualtransaction ' || l.virtualtransaction || ' in pg_locks', NULL
+                FROM pg_locks l
+                JOIN pg_database d ON d.datname = current_database()
+                LEFT JOIN pg_stat_activity a ON a.pid = l.pid
+                WHERE (a.pid IS NULL
+                       OR a.pid <> pg_backend_pid() AND a.usesysid IS NOT NULL AND a.application_name <> 'pg_dump')
+                  AND (%s)""".formatted(writersOnly ? writers : writers + " OR l.locktype = 'virtualxid' AND a.datid = d.oid");
+    }
+
+    @Override
+    public String hiddenTransactionsQuery() {
+        return "SELECT 'the server is a standby; connect to the primary' WHERE pg_is_in_recovery()";
+    }
+
+    /** A table that was never analyzed has only the figure of the activity statistics. A partitioned table has none. */
+    @Override
+    public String rowEstimateQuery() {
+        return """
+                WITH RECURSIVE parts AS (
+                  SELECT c.oid, c.relkind, c.reltuples FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                  WHERE n.nspname = ? AND c.relname = ?
+                  UNION ALL
+                  SELECT c.oid, c.relkind, c.reltuples FROM parts p
+                  JOIN pg_inherits i ON i.inhparent = p.oid AND p.relkind = 'p' JOIN pg_class c ON c.oid = i.inhrelid)
+                SELECT CAST(sum(GREATEST(reltuples::bigint, pg_stat_get_live_tuples(oid))) AS bigint) FROM parts
+                WHERE relkind IN ('r', 'm') HAVING count(*) > 0""";
+    }
+
+    @Override
+    public String restrictedTablesQuery() {
+        return "SELECT n.nspname, c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                + " WHERE c.relrowsecurity AND row_security_active(c.oid)";
+    }
+
+    /** A policy {@code USING (true)} shows all rows, unless a restrictive one applies too. */
+    @Override
+    public String refusePoliciesQuery() {
+        return """
+                SELECT set_config('row_security', 'off', true) FROM pg_policies
+                WHERE schemaname = ? AND tablename = ? AND cmd IN ('SELECT', 'ALL')
+                    AND roles && ARRAY(SELECT rolname FROM pg_roles WHERE pg_has_role(oid, 'USAGE') UNION SELECT 'public')
+                HAVING (bool_or(qual = 'true') AND bool_and(permissive = 'PERMISSIVE')) IS NOT TRUE
+                    AND EXISTS (SELECT 1 FROM pg_class WHERE relrowsecurity)""";
+    }
+
+    @Override
+    public String typeNamesQuery(List<String> columns, String from, String alias) {
+        return """
+                WITH RECURSIVE millrace_types (id, place) AS (
+                  SELECT u.id::oid, u.place FROM (SELECT) one LEFT JOIN (SELECT * %s) %s ON FALSE,
+                    unnest(ARRAY[pg_typeof(%s)]) WITH ORDINALITY u (id, place)
+                  UNION ALL
+                  SELECT CASE typtype WHEN 'd' THEN typbasetype ELSE typelem END, place FROM millrace_types JOIN pg_type ON oid = id
+                  WHERE typtype = 'd' OR (typelem <> 0 AND typlen < 0))
+                SELECT CASE typtype WHEN 'e' THEN 'ENUM' WHEN 'c' THEN 'record' ELSE format_type(id, -1) END
+                FROM millrace_types JOIN pg_type ON oid = id
+                WHERE NOT (typtype = 'd' OR (typelem <> 0 AND typlen < 0)) ORDER BY place""".formatted(from, alias, String.join("), pg_typeof(", columns));
+    }
+
+    @Override
+    public String childTablesQuery() {
+        return """
+                SELECT cn.nspname, c.relname, pn.nspname, p.relname FROM pg_inherits i
+                JOIN pg_class c ON c.oid = i.inhrelid JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                JOIN pg_class p ON p.oid = i.inhparent JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                WHERE p.relkind IN ('r', 'p', 'f') AND c.relpersistence <> 't'""";
+    }
+}

@@ -1,0 +1,263 @@
+package dev.millrace.connector.jdbc.postgres.log;
+
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseStatement;
+
+/**
+ * Turns the messages of a slot into events. Changes may share a position, so its own is the end of the last transaction, and the
+ * number of messages taken of the next.
+ */
+final class Decoder {
+
+    private static final int AHEAD_BYTES_MAX = 1 << 20;
+    private static final int AHEAD_MESSAGES_MAX = 3 * Lookups.ROWS_MAX;
+
+    private final Queries sql;
+    private final Publication publication;
+    private final BaseStatement driver;
+    private final Lookups lookups;
+    private final Map<Integer, Message.Layout> layouts = new HashMap<>();
+    private final Map<Integer, LoggedTable> followed = new HashMap<>();
+    private final Map<Integer, PublishedTable> tables = new HashMap<>();
+    private final Map<TableName, Set<Integer>> members = new HashMap<>();
+
+    /** Messages that were read early, so that their rows share a lookup. */
+    private final List<Message> ahead = new ArrayList<>();
+
+    private final IdentityHashMap<Message.Row, Lookups.Wanted> completed = new IdentityHashMap<>();
+
+    /** For a table that was locked at a lookup, the position up to which its rows get none. */
+    private final Map<Integer, Long> lockedUntilLsn = new HashMap<>();
+
+    /** The last message but for remarks, if it was one. */
+    private Message.@Nullable Layout lastLayout;
+
+    /** The second event of the last message. */
+    private @Nullable LogEvent owed;
+
+    private long aheadBytes;
+    private long lsn;
+    private long taken;
+    private long seen;
+    private int xid;
+    private boolean isInTransaction;
+
+    /** Rows before this position have values of later transactions. */
+    private long exactFromLsn;
+
+    Decoder(Queries sql, Publication publication, long lsn, long taken) throws SQLException {
+        this.sql = sql;
+        this.publication = publication;
+        this.driver = sql.connection()
+                .createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY)
+                .unwrap(BaseStatement.class);
+        this.lookups = new Lookups(sql);
+        this.lsn = lsn;
+        this.taken = taken;
+    }
+
+    long lsn() {
+        return lsn;
+    }
+
+    long taken() {
+        return taken;
+    }
+
+    /** The versions are read again, since a table that was altered after its description must not be decoded with it. */
+    void follow(Collection<LoggedTable> present) throws SQLException {
+        Map<TableName, TableVersion> described = publication.lastVersions();
+        Map<Integer, PublishedTable> before = new HashMap<>(tables);
+        followed.clear();
+        members.clear();
+        tables.clear();
+        completed.clear();
+        for (LoggedTable table : present) {
+            long oid = publication.oid(table.name());
+            followed.put((int) oid, table);
+            members.put(table.name(), publication.members(table.name()));
+            PublishedTable known = before.get((int) oid);
+            PublishedTable published = known != null && known.table.rows().equals(table.rows())
+                    ? known
+                    : PublishedTable.read(sql, driver, oid, table);
+            if (published != null) {
+                tables.put((int) oid, published);
+            }
+        }
+        Map<TableName, TableVersion> now = publication.versions();
+        tables.values().removeIf(each -> !Objects.equals(described.get(each.table.name()), now.get(each.table.name())));
+    }
+
+    /** Returns null for a message without an event. */
+    private @Nullable LogEvent decode(Message message, SlotStream stream) throws SQLException, InterruptedException {
+        if (message instanceof Message.Remark) {
+            return null;
+        }
+        LoggedTable parent = lastLayout == null ? null : followed.get(lastLayout.table());
+        lastLayout = message instanceof Message.Layout layout ? layout : null;
+        if (message instanceof Message.Begin begin) {
+            xid = begin.xid();
+            isInTransaction = true;
+            return null;
+        }
+        if (message instanceof Message.Commit commit) {
+            isInTransaction = false;
+            taken = 0;
+            seen = 0;
+            return moveTo(commit.endLsn(), commit.timeMs());
+        }
+        if (message instanceof Message.Layout layout) {
+            layouts.put(layout.table(), layout);
+            if (parent != null && isUnknownPartition(layout.table(), parent)) {
+                owed = new LogEvent.Untold(List.of(parent.name()));
+                return new LogEvent.Altered();
+            }
+            PublishedTable table = tables.get(layout.table());
+            boolean fits = table != null
+                    && table.columns.stream()
+                            .map(PublishedTable.Column::logged)
+                            .toList()
+                            .equals(layout.columns());
+            return fits || !followed.containsKey(layout.table()) ? null : new LogEvent.Altered();
+        }
+        if (++seen <= taken) {
+            return null;
+        }
+        taken = seen;
+        if (message instanceof Message.Row row) {
+            LoggedTable table = followed.get(row.table());
+            return table == null
+                    ? null
+                    : Objects.requireNonNullElseGet(
+                            change(row, stream), () -> new LogEvent.Untold(List.of(table.name())));
+        }
+        return new LogEvent.Truncate(((Message.Truncate) message)
+                .tables().stream()
+                        .map(followed::get)
+                        .filter(Objects::nonNull)
+                        .map(LoggedTable::name)
+                        .toList());
+    }
+
+    /** Returns null after the wait, or after some messages without an event. */
+    @Nullable
+    LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
+        LogEvent event = owed;
+        owed = null;
+        for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
+            boolean wasAhead = !ahead.isEmpty();
+            Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);
+            aheadBytes -= wasAhead && message instanceof Message.Row row ? row.bytes() : 0;
+            if (message instanceof Message.Progress sent) {
+                return isInTransaction || taken > 0 || sent.lsn() <= lsn ? null : moveTo(sent.lsn(), 0);
+            }
+            event = decode(message, stream);
+        }
+        return event;
+    }
+
+    /** A partition's layout follows its table's. A partition that comes and goes between two looks leaves the table's version as it was. */
+    private boolean isUnknownPartition(int partition, LoggedTable parent) {
+        Set<Integer> known = members.getOrDefault(parent.name(), Set.of());
+        return !known.isEmpty() && !known.contains(partition);
+    }
+
+    private LogEvent moveTo(long end, long timeMs) {
+        lsn = end;
+        return new LogEvent.Commit(timeMs, lsn >= exactFromLsn);
+    }
+
+    /** Returns null if the row does not fit its table's description. */
+    private @Nullable LogEvent change(Message.Row row, SlotStream stream) throws SQLException, InterruptedException {
+        PublishedTable table = tables.get(row.table());
+        if (table == null || !table.accept(Objects.requireNonNull(layouts.get(row.table())))) {
+            return null;
+        }
+        Message.Values after = row.after() == null ? null : table.arrange(row.after(), row.before());
+        byte[][] newKey = after == null ? null : table.keyOf(after);
+        byte[][] oldKey = row.before() == null ? newKey : table.keyOf(table.arrange(row.before(), null));
+        if (oldKey == null || (after != null && newKey == null)) {
+            return null;
+        }
+        long bytes = row.bytes();
+        if (after != null && !after.absent().isEmpty()) {
+            Lookups.Wanted wanted =
+                    completed.containsKey(row) ? completed.remove(row) : lookUp(table, row.table(), after, stream);
+            if (wanted == null) {
+                return null;
+            }
+            after = wanted.row.absent().isEmpty() ? wanted.row : null;
+            bytes += wanted.bytes;
+        }
+        boolean keepsKey = Arrays.deepEquals(oldKey, newKey);
+        return new LogEvent.Change(
+                table.table.name(),
+                keepsKey ? null : table.readKey(oldKey),
+                after == null ? null : table.readRow(after),
+                keepsKey && !row.isInsert(),
+                bytes);
+    }
+
+    /** Completes a row, and with it the next ones of its table. Returns null if the table is altered or locked. */
+    private Lookups.@Nullable Wanted lookUp(PublishedTable table, int oid, Message.Values values, SlotStream stream)
+            throws SQLException, InterruptedException {
+        if (lsn < lockedUntilLsn.getOrDefault(oid, 0L)) {
+            return null;
+        }
+        List<Lookups.Wanted> wanted = new ArrayList<>(List.of(new Lookups.Wanted(values, xid)));
+        int laterXid = xid;
+        for (int i = 0; wanted.size() < lookups.rows() && (i < ahead.size() || readAhead(stream)); i++) {
+            if (ahead.get(i) instanceof Message.Layout) {
+                break;
+            } else if (ahead.get(i) instanceof Message.Begin begin) {
+                laterXid = begin.xid();
+            } else if (ahead.get(i) instanceof Message.Row row && row.table() == oid && row.after() != null) {
+                var later = new Lookups.Wanted(table.arrange(row.after(), row.before()), laterXid);
+                if (!later.row.absent().isEmpty() && table.keyOf(later.row) != null) {
+                    wanted.add(later);
+                    completed.put(row, later);
+                }
+            }
+        }
+        try {
+            lookups.complete(table, wanted);
+        } catch (SQLException e) {
+            if (Publication.LOCKED.equals(e.getSQLState())) {
+                lockedUntilLsn.put(oid, PostgresLog.end(sql));
+            } else if (!PostgresLog.isOfAlteredTable(e)) {
+                throw e;
+            }
+            return null;
+        } finally {
+            completed.values().removeIf(each -> !each.isDone);
+        }
+        if (wanted.stream().anyMatch(each -> each.isDone && !each.isExact)) {
+            exactFromLsn = PostgresLog.end(sql);
+        }
+        return wanted.get(0);
+    }
+
+    private boolean readAhead(SlotStream stream) throws SQLException, InterruptedException {
+        if (aheadBytes >= AHEAD_BYTES_MAX || ahead.size() >= AHEAD_MESSAGES_MAX) {
+            return false;
+        }
+        Message message = stream.poll(0);
+        aheadBytes += message instanceof Message.Row row ? row.bytes() : 0;
+        return !(message instanceof Message.Progress) && ahead.add(message);
+    }
+}

@@ -1,0 +1,341 @@
+package dev.millrace.connector.jdbc.postgres.log;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.log.LogEvent;
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.log.NoLogException;
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Condition;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.replication.ReplicationSlotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The log of a PostgreSQL database. It has one connection for the slot, and one for queries. */
+public final class PostgresLog implements ChangeLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresLog.class);
+
+    // The fields of a position.
+    private static final String SLOT = "slot";
+    static final String OWNER = "owner";
+    private static final String TIMELINE = "timeline";
+    private static final String PUBLICATION = "publication";
+    static final String LSN = "lsn";
+    private static final String TAKEN = "taken";
+
+    private record Session(
+            Queries sql, Queries replication, Slot slot, Publication publication, int owner, String timeline) {}
+
+    private final ConnectionConfig config;
+    private final Database database;
+    private final SlotOwner mirror;
+    private final List<Connection> connections = new CopyOnWriteArrayList<>();
+    private Map<String, ?> stored = Map.of();
+    private String publicationVersion = "";
+    private @Nullable Publication planned;
+    private @Nullable Session session;
+    private @Nullable Decoder decoder;
+    private @Nullable SlotStream stream;
+    private volatile @Nullable PGConnection creatingSlot;
+    private long startLsn;
+    private boolean mayBePooled;
+
+    public PostgresLog(ConnectionConfig config, Database database, SlotOwner mirror) {
+        this.config = config;
+        this.database = database;
+        this.mirror = mirror;
+    }
+
+    @Override
+    public void open(Map<String, ?> position) throws SQLException, NoLogException {
+        stored = position;
+        mayBePooled = database.call(handle -> Pooler.mayServe(handle.getConnection()));
+        requireRoom();
+        Queries plain = connect(Map.of());
+        Requirements.checkServer(plain);
+        Queries sql = plain.withLocalSettings();
+        String first = mirror.firstName(sql);
+        planned = mirror.publication(sql, first);
+        Requirements.checkLevel(sql);
+        requireRoom();
+        Queries replication;
+        List<String> system;
+        try {
+            replication = connect(
+                    Map.of("replication", "database", "preferQueryMode", "simple", "assumeMinServerVersion", "13"));
+            system = replication.rows("IDENTIFY_SYSTEM").get(0);
+        } catch (SQLException e) {
+            throw Requirements.refusal(sql, e, config, !position.isEmpty());
+        }
+        requireRoom();
+        prepare(replication);
+        if (!mayBePooled) {
+            prepare(plain); // idle_session_timeout can only be turned off for the whole session.
+        }
+        int owner = position.get(OWNER) instanceof Number known
+                ? known.intValue()
+                : ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+        Slot slot = new Slot(sql, mirror.slotName(sql, position));
+        for (int number = 2; !slot.claim(replication, owner); number++) {
+            slot = new Slot(sql, first + "_" + number);
+        }
+        session = new Session(
+                sql,
+                replication,
+                slot,
+                mirror.publication(sql, slot.name()),
+                owner,
+                system.get(0) + "." + system.get(1));
+    }
+
+    @Override
+    public String furtherNeeds(Set<TableName> tables) throws SQLException {
+        return planned == null ? "" : planned.needs(tables);
+    }
+
+    static @Nullable String storedSlot(Map<String, ?> position) {
+        return position.get(SLOT) instanceof String name && Slot.isName(name) ? name : null;
+    }
+
+    private void requireRoom() throws SQLException, NoLogException {
+        try {
+            if (mayBePooled) {
+                Pooler.requireRoom(config, !stored.isEmpty());
+            }
+        } catch (NoLogException e) {
+            planned = null;
+            close(); // The task's next query needs a connection of the pool.
+            throw e;
+        }
+    }
+
+    private Queries connect(Map<String, String> properties) throws SQLException {
+        Connection connection = Database.open(config, properties);
+        connections.add(connection);
+        return new Queries(connection);
+    }
+
+    /** Sets up a session that is not shared: a direct one, or one for replication. A slot's snapshot is an idle transaction for the whole first load. */
+    private static void prepare(Queries sql) throws SQLException {
+        sql.run("""
+                SELECT set_config(name, value, false) FROM (VALUES ('lock_timeout', '4s'), ('jit', 'off'), ('synchronous_commit', 'local'),
+                    ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'), ('transaction_timeout', '0'),
+                    ('statement_timeout', '0'), ('wal_sender_timeout', '60s'), ('default_transaction_read_only', 'off'),
+                    ('extra_float_digits', '3')) settings (name, value)
+                WHERE current_setting(name, true) IS NOT NULL""");
+    }
+
+    private Session session() {
+        return Objects.requireNonNull(session);
+    }
+
+    private Decoder decoder() {
+        return Objects.requireNonNull(decoder);
+    }
+
+    @Override
+    public Map<TableName, TableVersion> versions() throws SQLException {
+        requireSamePublication();
+        return session().publication().versions();
+    }
+
+    private void requireSamePublication() throws SQLException {
+        if (decoder != null
+                && !publicationVersion.equals(session().publication().version())) {
+            throw new SQLTransientException(
+                    "the publication " + session().publication().name + " was dropped or changed");
+        }
+    }
+
+    @Override
+    public void select(Set<TableName> tables) throws SQLException {
+        session().publication().select(tables);
+    }
+
+    @Override
+    public @Nullable String resume() throws SQLException {
+        Session open = session();
+        if (!open.timeline().equals(stored.get(TIMELINE))) {
+            return "the server is another one, as after a failover or a restore";
+        }
+        if (!open.slot().name().equals(stored.get(SLOT))
+                || !(stored.get(LSN) instanceof Number lsn)
+                || !(stored.get(TAKEN) instanceof Number taken)) {
+            return "the database is another one, or a mirror of the same name has taken the replication slot";
+        }
+        Requirements.unreadSlots(open.sql(), mirror.prefix(), open.slot().name())
+                .forEach(LOG::warn);
+        publicationVersion = open.publication().version();
+        decoder = new Decoder(open.sql(), open.publication(), lsn.longValue(), taken.longValue());
+        String loss = open.slot().loss(lsn.longValue());
+        return loss != null || publicationVersion.equals(stored.get(PUBLICATION))
+                ? loss
+                : "the publication " + open.publication().name + " was dropped or changed";
+    }
+
+    @Override
+    public boolean hasExpired() throws SQLException {
+        return !session().slot().invalidation().isEmpty();
+    }
+
+    @Override
+    public List<String> begin() throws SQLException, NoLogException {
+        Session open = session();
+        open.slot().drop();
+        publicationVersion = open.publication().version();
+        if (publicationVersion.isEmpty()) {
+            throw new NoLogException(
+                    "the user may not publish tables; " + open.publication().advice());
+        }
+        Requirements.unreadSlots(open.sql(), "millrace_.*", open.slot().name()).forEach(LOG::warn);
+        Requirements.warnOfOpenTransactions(open.sql());
+        open.replication().run("SET lock_timeout = 0");
+        ReplicationSlotInfo slot;
+        try {
+            PGConnection connection = open.replication().connection().unwrap(PGConnection.class);
+            creatingSlot = connection;
+            slot = connection
+                    .getReplicationAPI()
+                    .createReplicationSlot()
+                    .logical()
+                    .withSlotName(open.slot().name())
+                    .withOutputPlugin("pgoutput")
+                    .make();
+            creatingSlot = null;
+        } catch (SQLException e) {
+            NoLogException refusal = Requirements.refusal(open.sql(), e, config, false);
+            open.publication().drop();
+            throw refusal;
+        }
+        decoder = new Decoder(
+                open.sql(), open.publication(), slot.getConsistentPoint().asLong(), 0);
+        return List.of("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SET TRANSACTION SNAPSHOT '"
+                + slot.getSnapshotName() + "'");
+    }
+
+    @Override
+    public void follow(Collection<LoggedTable> tables) throws SQLException {
+        decoder().follow(tables);
+    }
+
+    @Override
+    public @Nullable LogEvent next(long waitMs) throws SQLException, InterruptedException {
+        try {
+            if (stream == null) {
+                startLsn = decoder().lsn();
+                stream = SlotStream.start(
+                        session().replication().connection(),
+                        session().slot().name(),
+                        session().publication().name,
+                        startLsn);
+            }
+            return decoder().next(stream, waitMs);
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).startsWith("22")) {
+                // The log would keep a text in a wrong encoding after its correction.
+                LOG.warn("The server can't send a value of its log, so the slot is made again: {}", config.explain(e));
+                session().slot().drop();
+            }
+            // A new log finds a slot or a publication that has gone, and reads the tables again.
+            requireSamePublication();
+            String loss = session().slot().loss(decoder().lsn());
+            throw loss == null ? e : new SQLTransientException(loss);
+        }
+    }
+
+    @Override
+    public Map<String, ?> position() {
+        Session open = session();
+        return Map.of(
+                SLOT,
+                open.slot().name(),
+                OWNER,
+                (long) open.owner(),
+                TIMELINE,
+                open.timeline(),
+                PUBLICATION,
+                publicationVersion,
+                LSN,
+                decoder().lsn(),
+                TAKEN,
+                decoder().taken());
+    }
+
+    @Override
+    public BooleanSupplier mark() throws SQLException {
+        long end = end(session().sql());
+        return () -> decoder().lsn() >= end;
+    }
+
+    /** Queries see an asynchronous commit before it is flushed and sent. A commit of our own has the log flushed beyond that end. */
+    static long end(Queries sql) throws SQLException {
+        return Long.parseLong(
+                sql.value(
+                        "SELECT lsn - '0/0', CASE WHEN lsn > pg_current_wal_flush_lsn() THEN pg_current_xact_id() END FROM pg_current_wal_insert_lsn() lsn"));
+    }
+
+    /** A writer keeps its lock until its changes are visible. This includes those that it has made before the table was published. */
+    @Override
+    public Condition visibility(TableName table) throws SQLException {
+        String query = """
+                SELECT virtualtransaction FROM pg_locks
+                WHERE mode IN ('RowExclusiveLock', 'AccessExclusiveLock') AND granted
+                    AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+                    AND CAST(? AS oid) IN (SELECT relation UNION ALL SELECT pg_partition_ancestors(relation))""";
+        long oid = session().publication().oid(table);
+        List<String> writers = session().sql().column(query, oid);
+        return () -> writers.isEmpty()
+                || Collections.disjoint(writers, session().sql().column(query, oid));
+    }
+
+    @Override
+    public long confirm(Map<String, ?> durable) throws SQLException {
+        // The position of an earlier slot may still be the durable one.
+        if (stream != null
+                && durable.get(LSN) instanceof Number lsn
+                && lsn.longValue() >= startLsn
+                && lsn.longValue() <= decoder().lsn()
+                && session().timeline().equals(durable.get(TIMELINE))) {
+            stream.confirm(lsn.longValue());
+        }
+        return session().slot().retainedBytes(session().owner());
+    }
+
+    /** Returns whether a statement has failed for a table, a column or a type that is no longer as it was. */
+    static boolean isOfAlteredTable(SQLException failure) {
+        return String.valueOf(failure.getSQLState()).matches("(42|22|3F).*");
+    }
+
+    /** The orderly end of a stream would wait for the rest of its transaction. */
+    @Override
+    public void close() {
+        PGConnection waiting = creatingSlot;
+        for (Connection connection : connections) {
+            try {
+                if (waiting != null && connection.equals(waiting)) {
+                    waiting.cancelQuery();
+                }
+                connection.abort(Runnable::run);
+            } catch (SQLException e) {
+                LOG.debug("connection not closed: error={}", config.explain(e));
+            }
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package dev.millrace.connector.jdbc.postgres.log;
+
+import dev.millrace.connector.jdbc.source.log.TableVersion;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.Printable;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The publication of a mirror, and the versions of the tables that it may have. */
+final class Publication {
+
+    /**
+     * Each change of a catalog's row gives it another xmin. A column's row changes with each ALTER of it, also one that only rewrites the
+     * values. A partition that comes, goes or is truncated alone sends no event, nor does a renamed label of an enum. While the
+     * primary key was dropped, rows may have shared a key.
+     *
+     * <p>The server refuses the application's updates of a published table that has no replica identity, or a generated column in it.
+     */
+    private static final String TABLES = """
+            WITH RECURSIVE parts (root, part, link) AS (
+                SELECT oid, oid, '' FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't'
+                UNION ALL
+                SELECT p.root, c.oid, concat(c.oid, ' ', i.xmin, ' ', c.relfilenode)
+                FROM parts p JOIN pg_inherits i ON i.inhparent = p.part JOIN pg_class c ON c.oid = i.inhrelid AND c.relispartition),
+            types (root, type) AS (
+                SELECT attrelid, atttypid FROM pg_attribute WHERE attrelid >= 16384 AND atttypid >= 16384
+                UNION
+                SELECT s.root, member FROM types s JOIN pg_type t ON t.oid = s.type,
+                    unnest(ARRAY[t.typelem, t.typbasetype] || ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid)) member
+                WHERE member >= 16384),
+            labels AS (
+                SELECT root, string_agg(concat(
+                    ARRAY(SELECT xmin FROM pg_enum WHERE enumtypid = t.oid ORDER BY oid),
+                    ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = t.typrelid ORDER BY attnum)), '' ORDER BY t.oid) AS labels
+                FROM types JOIN pg_type t ON t.oid = type GROUP BY root),
+            trees AS (
+                SELECT root, string_agg(link, ',' ORDER BY part) AS links, max(CASE
+                    WHEN c.relkind NOT IN ('r', 'p') THEN 'no plain table'
+                    WHEN k.indexrelid IS NULL THEN ?
+                    WHEN c.relpersistence <> 'p' THEN 'an unlogged table'
+                    WHEN NOT k.indimmediate THEN 'a deferrable primary key'
+                    WHEN c.relreplident NOT IN ('d', 'f') AND NOT k.indisreplident
+                        THEN format('another replica identity than the key; run: ALTER TABLE %s REPLICA IDENTITY DEFAULT', CAST(c.oid AS regclass))
+                    WHEN EXISTS (SELECT 1 FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> '' AND NOT attisdropped
+                        AND (attgenerated = 'v' OR c.relreplident = 'f' OR attnum = ANY (k.indkey)))
+                        THEN 'a generated column that is virtual, in the key, or under REPLICA IDENTITY FULL' END) AS obstacle,
+                    string_agg(concat(k.indkey, ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.indkey) ORDER BY attnum)), '')
+                        FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members
+                FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
+            SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
+                encode(sha256(convert_to(concat(r.oid, ' ', links, labels, c.relhassubclass AND c.relkind = 'r',
+                    ARRAY(SELECT oid FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p'),
+                    ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)), 'UTF8')), 'base64'),
+                CASE WHEN obstacle IS NOT NULL THEN obstacle
+                    WHEN c.relrowsecurity AND row_security_active(c.oid) THEN 'row-level security'
+                    WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
+                        ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
+                    WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
+                CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END,
+                pg_get_userbyid(c.relowner)
+            FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
+            LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
+            LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
+
+    static final String LOCKED = "55P03";
+    private static final String OPTIONS = " WITH (publish_via_partition_root = true)";
+
+    /** @param obstacle empty if the table may be published */
+    private record Table(
+            String oid,
+            String sql,
+            boolean isPublished,
+            String definition,
+            String obstacle,
+            boolean isOwn,
+            String key,
+            String members,
+            String owner) {}
+
+    private final Queries sql;
+    final String name;
+    private final boolean isReadOnly;
+    private Map<TableName, Table> tables = Map.of();
+    private Set<TableName> selected = Set.of();
+    private String snapshot = "";
+    private String lastOwner = "";
+
+    /** Whether a table was locked, as by VACUUM, when it should enter or leave. */
+    private boolean isUnfinished;
+
+    Publication(Queries sql, String name, boolean isReadOnly) {
+        this.sql = sql;
+        this.name = name;
+        this.isReadOnly = isReadOnly;
+    }
+
+    /** Returns a text that changes with its options; empty unless it exists, lists its tables, and sends all their changes. */
+    String version() throws SQLException {
+        return sql.value(
+                "SELECT concat(oid, '.', xmin) FROM pg_publication WHERE pubname = ? AND pubinsert AND pubupdate AND pubdelete AND pubtruncate AND pubviaroot AND NOT puballtables",
+                name);
+    }
+
+    Map<TableName, TableVersion> versions() throws SQLException {
+        if (isUnfinished) {
+            select(selected);
+        }
+        read();
+        return lastVersions();
+    }
+
+    Map<TableName, TableVersion> lastVersions() {
+        List<Table> unpublished = wanted(table -> !table.isPublished());
+        String missing = isUnfinished
+                ? "locked for now"
+                : "not published; as " + entitled(unpublished) + ", run: ALTER PUBLICATION " + name + " ADD TABLE "
+                        + list(unpublished);
+        Map<TableName, TableVersion> versions = new HashMap<>();
+        tables.forEach((key, table) -> versions.put(
+                key,
+                new TableVersion(
+                        table.oid() + " " + table.key(),
+                        table.definition(),
+                        !table.obstacle().isEmpty() ? table.obstacle() : table.isPublished() ? null : missing)));
+        return versions;
+    }
+
+    /** Names the role that may publish tables: it needs the rights of their owners, and of the publication's. */
+    private String entitled(List<Table> added) {
+        List<String> owners = Stream.concat(added.stream().map(Table::owner), Stream.of(lastOwner))
+                .filter(role -> !role.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        return owners.size() <= 1
+                ? "their owner"
+                : "a superuser, or a member of all the roles " + Printable.line(owners.toString());
+    }
+
+    /** Without a new transaction, the catalog is the same. */
+    private void read() throws SQLException {
+        String present = sql.value("SELECT CAST(pg_current_snapshot() AS text)");
+        if (!present.equals(snapshot)) {
+            tables = sql.rows(TABLES, TableVersion.NO_KEY, name).stream()
+                    .collect(Collectors.toMap(
+                            row -> TableName.in(row.get(0), row.get(1)),
+                            row -> new Table(
+                                    row.get(2),
+                                    row.get(3),
+                                    !row.get(4).isEmpty(),
+                                    row.get(5),
+                                    row.get(6),
+                                    !row.get(7).isEmpty(),
+                                    row.get(8),
+                                    row.get(9),
+                                    row.get(10))));
+            lastOwner = owner();
+            snapshot = present;
+        }
+    }
+
+    /** Returns a table's number in the last {@link #versions}; 0 if it has gone. */
+    long oid(TableName table) {
+        return tables.containsKey(table) ? Long.parseLong(tables.get(table).oid()) : 0;
+    }
+
+    /** Returns the numbers of a partitioned table and of its partitions in the last {@link #versions}; none for a plain table. */
+    Set<Integer> members(TableName table) {
+        return Stream.ofNullable(tables.get(table))
+                .flatMap(found -> Stream.of(found.members().split(" ")))
+                .filter(number -> !number.isEmpty())
+                .map(Integer::parseUnsignedInt)
+                .collect(Collectors.toSet());
+    }
+
+    /** Publishes these tables and no others, as far as the user may. Each statement locks one table, so none can deadlock. */
+    void select(Set<TableName> names) throws SQLException {
+        selected = names;
+        read();
+        // The tables' owner could not add them to an empty publication of this user.
+        boolean ownsNone =
+                wanted(Table::isOwn).isEmpty() && !wanted(table -> true).isEmpty();
+        if (version().isEmpty() && mayCreate() && !ownsNone) {
+            drop();
+            sql.run("CREATE PUBLICATION " + name + OPTIONS);
+            read();
+        }
+        if (!isOwn()) {
+            return;
+        }
+        // Autovacuum gives way after a second. The log waits meanwhile, so later tries are short.
+        String patience = isUnfinished ? "10ms" : "1500ms";
+        isUnfinished = false;
+        Set<Table> wanted = Set.copyOf(wanted(table -> table.isOwn() || table.isPublished()));
+        for (Table table : tables.values()) {
+            if (table.isPublished() != wanted.contains(table)) {
+                alter((table.isPublished() ? " DROP" : " ADD") + " TABLE ONLY " + table.sql(), patience);
+            }
+        }
+    }
+
+    private void alter(String change, String patience) throws SQLException {
+        try {
+            sql.run("SELECT set_config('lock_timeout', ?, true); ALTER PUBLICATION " + name + change, patience);
+        } catch (SQLException e) {
+            if (LOCKED.equals(e.getSQLState())) {
+                isUnfinished = true;
+            } else if (!PostgresLog.isOfAlteredTable(e)) {
+                throw e; // Otherwise, the next look at the versions finds what has become of the table.
+            }
+        }
+    }
+
+    private List<Table> wanted(Predicate<Table> filter) {
+        return selected.stream()
+                .map(tables::get)
+                .filter(table -> table != null && table.obstacle().isEmpty() && filter.test(table))
+                .toList();
+    }
+
+    private static String list(List<Table> tables) {
+        return tables.stream().map(table -> "ONLY " + table.sql()).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Returns the {@link #creation}, with the role that may run it. */
+    String advice() {
+        return "as " + entitled(wanted(table -> true)) + ", with CREATE on the database, run: " + creation();
+    }
+
+    /** Returns the statements that make it for the selected tables. */
+    private String creation() {
+        List<Table> all = wanted(table -> true);
+        return (lastOwner.isEmpty() ? "" : "DROP PUBLICATION " + name + "; ") + "CREATE PUBLICATION " + name
+                + (all.isEmpty() ? "" : " FOR TABLE " + list(all)) + OPTIONS + ";";
+    }
+
+    /** Returns the {@link #creation} if the user can't do that; else empty text. */
+    String needs(Set<TableName> names) throws SQLException {
+        selected = names;
+        read();
+        return !version().isEmpty()
+                        || (mayCreate() && wanted(table -> !table.isOwn()).isEmpty())
+                ? ""
+                : creation();
+    }
+
+    private boolean mayCreate() throws SQLException {
+        return (lastOwner.isEmpty() || isOwn()) && sql.holds("has_database_privilege(current_database(), 'CREATE')");
+    }
+
+    private boolean isOwn() throws SQLException {
+        return !isReadOnly
+                && sql.holds(
+                        "EXISTS (SELECT 1 FROM pg_publication WHERE pubname = ? AND pg_has_role(pubowner, 'USAGE'))",
+                        name);
+    }
+
+    /** Returns whether it belongs to another role, or the user lacks the rights to make it again. */
+    boolean isPrepared() throws SQLException {
+        return sql.holds("""
+                EXISTS (SELECT 1 FROM pg_publication b LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid LEFT JOIN pg_class c ON c.oid = r.prrelid
+                    WHERE pubname = ? AND NOT (pg_has_role(pubowner, 'USAGE') AND pg_has_role(relowner, 'USAGE')
+                        AND has_database_privilege(current_database(), 'CREATE')))""", name);
+    }
+
+    /** Returns the role that owns it; empty text if it does not exist. */
+    String owner() throws SQLException {
+        return sql.value("SELECT pg_get_userbyid(pubowner) FROM pg_publication WHERE pubname = ?", name);
+    }
+
+    /** Drops the publication if the user owns it, and returns whether it did. */
+    boolean drop() throws SQLException {
+        boolean isOwn = isOwn();
+        if (isOwn) {
+            sql.run("DROP PUBLICATION IF EXISTS " + name);
+        }
+        return isOwn;
+    }
+}

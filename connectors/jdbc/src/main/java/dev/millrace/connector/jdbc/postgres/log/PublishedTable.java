@@ -1,0 +1,148 @@
+package dev.millrace.connector.jdbc.postgres.log;
+
+import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.connector.jdbc.source.row.RowReader;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.data.Struct;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.core.BaseStatement;
+import org.postgresql.core.Field;
+import org.postgresql.core.Tuple;
+
+/**
+ * Reads the logged rows of a table in its present columns. The driver decodes their texts as a query's result, so they equal loaded
+ * rows in every type.
+ */
+final class PublishedTable {
+
+    /** A query's result has a domain's base type. */
+    private static final String COLUMNS = """
+            WITH RECURSIVE based (name, type, modifier, base, base_modifier) AS (
+                SELECT attname, atttypid, atttypmod, atttypid, atttypmod FROM pg_attribute
+                WHERE attrelid = CAST(? AS oid) AND attnum > 0 AND NOT attisdropped
+                UNION ALL
+                SELECT name, type, modifier, typbasetype, typtypmod FROM based JOIN pg_type ON oid = base AND typtype = 'd')
+            SELECT name, type, modifier, base, base_modifier, format_type(base, base_modifier), quote_ident(name)
+            FROM based JOIN pg_type ON oid = base AND typtype <> 'd'""";
+
+    /** A column as the log, the driver and a statement know it. */
+    record Column(Message.Column logged, Field field, String sqlType, String sql) {}
+
+    final LoggedTable table;
+    final List<Column> columns;
+
+    /** The places of the key's columns. */
+    final int[] key;
+
+    /** The only row of both results. They are kept, since each makes a calendar for its first time. */
+    private final List<Tuple> current = new ArrayList<>(1);
+
+    private final ResultSet rowResult;
+    private final ResultSet keyResult;
+    private Message.@Nullable Layout layout;
+
+    /** For each column its place in the layout, or -1. */
+    private int[] places = {};
+
+    private PublishedTable(LoggedTable table, List<Column> columns, BaseStatement driver) throws SQLException {
+        this.table = table;
+        this.columns = columns;
+
+        this.key = table.relation().primaryKey().stream()
+                .mapToInt(table.relation().columnNames()::indexOf)
+                .toArray();
+        Field[] fields = columns.stream().map(Column::field).toArray(Field[]::new);
+        this.rowResult = driver.createDriverResultSet(fields, current);
+        this.keyResult = driver.createDriverResultSet(
+                Arrays.stream(key).mapToObj(place -> fields[place]).toArray(Field[]::new), current);
+    }
+
+    /** Returns null if the table has lost a column since its description. */
+    static @Nullable PublishedTable read(Queries sql, BaseStatement driver, long oid, LoggedTable table)
+            throws SQLException {
+        Map<String, Column> found = new HashMap<>();
+        for (List<String> row : sql.rows(COLUMNS, oid)) {
+            var logged =
+                    new Message.Column(row.get(0), Integer.parseUnsignedInt(row.get(1)), Integer.parseInt(row.get(2)));
+            var field = new Field(
+                    row.get(0), Integer.parseUnsignedInt(row.get(3)), (short) 0, Integer.parseInt(row.get(4)));
+            found.put(row.get(0), new Column(logged, field, row.get(5), row.get(6)));
+        }
+        List<String> names = table.relation().columnNames();
+        return found.keySet().containsAll(names)
+                ? new PublishedTable(table, names.stream().map(found::get).toList(), driver)
+                : null;
+    }
+
+    /** Prepares for the rows of a layout. Returns whether they have their old and their new key. */
+    @SuppressWarnings("ReferenceEquality") // Runs for each row.
+    boolean accept(Message.Layout next) {
+        if (next != layout) {
+            layout = next;
+            places = columns.stream()
+                    .mapToInt(column -> next.columns().indexOf(column.logged()))
+                    .toArray();
+        }
+        for (int place : key) {
+            if (places[place] < 0 || !next.identity().get(places[place])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns values in the order of the present columns. Generated columns are absent, and those that the log has in another type. */
+    Message.Values arrange(Message.Values values, Message.@Nullable Values before) {
+        byte[][] texts = new byte[places.length][];
+        BitSet absent = new BitSet(0);
+        for (int i = 0; i < texts.length; i++) {
+            int place = places[i];
+            if (place >= 0 && !values.absent().get(place)) {
+                texts[i] = values.texts()[place];
+            } else if (place >= 0 && before != null && before.texts()[place] != null) {
+                texts[i] = before.texts()[place];
+            } else {
+                absent.set(i);
+            }
+        }
+        return new Message.Values(texts, absent);
+    }
+
+    /** Returns null if the row lacks a part of it, as under another replica identity. */
+    byte @Nullable [][] keyOf(Message.Values row) {
+        byte[][] texts = new byte[key.length][];
+        for (int i = 0; i < texts.length; i++) {
+            texts[i] = row.texts()[key[i]];
+            if (texts[i] == null) {
+                return null;
+            }
+        }
+        return texts;
+    }
+
+    Struct readRow(Message.Values row) throws SQLException {
+        return decode(table.rows(), rowResult, row.texts());
+    }
+
+    Struct readKey(byte[][] texts) throws SQLException {
+        return decode(table.keys(), keyResult, texts);
+    }
+
+    private Struct decode(RowReader reader, ResultSet result, byte[][] texts) throws SQLException {
+        current.add(new Tuple(texts));
+        try {
+            result.first();
+            return reader.read(result);
+        } finally {
+            result.beforeFirst();
+            current.clear();
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** PostgreSQL's statements for many rows at once: COPY for inserts, and arrays for upserts and deletes. */
-package dev.millrace.connector.jdbc.sink.postgres;

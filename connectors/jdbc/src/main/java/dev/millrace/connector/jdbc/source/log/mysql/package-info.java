@@ -1,2 +1,0 @@
-/** Reads the binary log of MySQL and MariaDB. Start at {@code MySqlLog}. */
-package dev.millrace.connector.jdbc.source.log.mysql;

@@ -1,2 +1,0 @@
-/** Reads the log of PostgreSQL 13 and later, through a replication slot and {@code pgoutput}. */
-package dev.millrace.connector.jdbc.source.log.postgres;

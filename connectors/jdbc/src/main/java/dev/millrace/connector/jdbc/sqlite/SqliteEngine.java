@@ -1,0 +1,330 @@
+package dev.millrace.connector.jdbc.sqlite;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.SqlTokens;
+import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Constraint;
+import dev.millrace.rows.table.Sequence;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of SQLite. Checks and collations are only in the text of a table's statement. */
+final class SqliteEngine extends Engine {
+
+    private static final String AUTOINCREMENT = "AUTOINCREMENT";
+    private static final Pattern OPTIONS = Pattern.compile("(?i)(STRICT|WITHOUT ROWID)(, (STRICT|WITHOUT ROWID))?|");
+
+    private record Index(String name, boolean unique, boolean partial, String sql) {}
+
+    private record Link(
+            int id, String parent, String column, @Nullable String parentColumn, String rules) {}
+
+    SqliteEngine(Dialect dialect) {
+        super(dialect, new SqlTokens.Syntax("'\"`[", false));
+    }
+
+    private static String statement(Handle handle, String name) {
+        return handle.select("SELECT sql FROM sqlite_master WHERE name = ?", name)
+                .mapTo(String.class)
+                .findFirst()
+                .orElse("");
+    }
+
+    private List<Token> tokens(String sql) {
+        return SqlTokens.of(sql, syntax).stream()
+                .filter(token -> !token.isComment())
+                .toList();
+    }
+
+    @Override
+    public Found read(Handle handle, TableName table, Omissions omissions) {
+        String name = table.table();
+        List<Token> statement = tokens(statement(handle, name));
+        Token list = statement.stream().filter(Token::isGroup).findFirst().orElse(null);
+        if (list == null || !statement.get(1).is("TABLE")) {
+            omissions.add("module of virtual table", name);
+            return Found.NOTHING;
+        }
+        String options = statement.stream()
+                .skip(statement.indexOf(list) + 1L)
+                .map(Token::text)
+                .collect(Collectors.joining(" "))
+                .replace(" ,", ",");
+        List<Constraint> constraints = new ArrayList<>(indexes(handle, name));
+        Set<String> deferred = new HashSet<>();
+        Map<String, String> collations = new HashMap<>();
+        boolean counts = false;
+        for (String item : SqlTokens.items(list.inside(), syntax)) {
+            List<Token> tokens = tokens(item);
+            for (int i = 1; i < tokens.size(); i++) {
+                if (tokens.get(i - 1).is("CHECK")) {
+                    String own = i > 2 && tokens.get(i - 3).is("CONSTRAINT")
+                            ? tokens.get(i - 2).name()
+                            : "";
+                    constraints.add(new Constraint(
+                            Constraint.Kind.CHECK,
+                            own,
+                            List.of(),
+                            "CHECK " + tokens.get(i).text(),
+                            null));
+                } else if (tokens.get(i - 1).is("COLLATE")) {
+                    collations.put(
+                            tokens.get(0).name(), "COLLATE " + tokens.get(i).text());
+                } else if (tokens.get(i - 1).is("INITIALLY") && tokens.get(i).is("DEFERRED")) {
+                    int key = SqlTokens.indexOf(tokens, "FOREIGN");
+                    deferred.add((key < 0 ? tokens : tokens(tokens.get(key + 2).inside()))
+                            .get(0)
+                            .name()
+                            .toLowerCase(Locale.ROOT));
+                } else if (tokens.get(i - 1).is("ON") && tokens.get(i).is("CONFLICT")) {
+                    omissions.add("ON CONFLICT of", name);
+                } else if (tokens.get(i - 1).is("AS")) {
+                    omissions.add(
+                            "expression of generated column",
+                            name + "." + tokens.get(0).name());
+                }
+                counts |= tokens.get(i).is(AUTOINCREMENT)
+                        || (tokens.get(i).isGroup()
+                                && SqlTokens.indexOf(tokens(tokens.get(i).inside()), AUTOINCREMENT) >= 0);
+            }
+        }
+        constraints.addAll(foreignKeys(handle, name, deferred));
+        addAll(
+                handle.select(
+                        "SELECT 'trigger', name FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?", name),
+                omissions);
+        return new Found(options, columns(handle, name, collations, sequence(handle, name, counts)), constraints);
+    }
+
+    private static Sequence sequence(Handle handle, String table, boolean counts) {
+        long last = counts
+                ? handle.select("SELECT seq FROM sqlite_sequence WHERE name = ?", table)
+                        .mapTo(Long.class)
+                        .findFirst()
+                        .orElse(0L)
+                : 0;
+        return new Sequence(Sequence.Kind.IDENTITY, "", "", counts ? AUTOINCREMENT : "", last);
+    }
+
+    /** A primary key without an index is the row's id. SQLite does not enforce lengths, so a column tells none. */
+    private static List<ColumnDefinition> columns(
+            Handle handle, String table, Map<String, String> collations, Sequence sequence) {
+        return handle.select("""
+                        SELECT name, type, "notnull", dflt_value, pk > 0 AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk')
+                        FROM pragma_table_xinfo(?) ORDER BY cid""", table, table)
+                .map((row, context) -> new ColumnDefinition(
+                        text(row, 1),
+                        text(row, 2),
+                        0,
+                        collations.getOrDefault(text(row, 1), ""),
+                        row.getBoolean(3),
+                        text(row, 4).equalsIgnoreCase("NULL") ? "" : text(row, 4),
+                        "",
+                        row.getBoolean(5) ? sequence : null,
+                        List.of()))
+                .list();
+    }
+
+    private List<Constraint> indexes(Handle handle, String table) {
+        List<Constraint> found = new ArrayList<>();
+        List<String> key = primaryKey(handle, table);
+        if (!key.isEmpty()) {
+            found.add(new Constraint(Constraint.Kind.PRIMARY_KEY, "", key, "", null));
+        }
+        List<Index> indexes = handle.select("""
+                        SELECT i.name, i."unique", i.partial, m.sql FROM pragma_index_list(?) i JOIN sqlite_master m ON m.name = i.name
+                        WHERE i.origin <> 'pk' ORDER BY m.rowid""", table)
+                .map((row, context) -> new Index(text(row, 1), row.getBoolean(2), row.getBoolean(3), text(row, 4)))
+                .list();
+        for (Index index : indexes) {
+            List<String> columns = handle.select("SELECT name FROM pragma_index_info(?) ORDER BY seqno", index.name())
+                    .map((row, context) -> text(row, 1))
+                    .list();
+            boolean isPlain = !columns.contains("") && !(index.unique() && index.partial());
+            String own = tokens(index.sql()).stream()
+                    .filter(Token::isGroup)
+                    .findFirst()
+                    .map(list -> index.sql().substring(list.start()))
+                    .orElse("");
+            found.add(new Constraint(
+                    index.unique() ? Constraint.Kind.UNIQUE_INDEX : Constraint.Kind.INDEX,
+                    own.isEmpty() ? "" : index.name(),
+                    isPlain ? columns : List.of(),
+                    own.isEmpty() ? withCollations(handle, index.name()) : own,
+                    null));
+        }
+        return found;
+    }
+
+    /** Returns the columns of an index that a UNIQUE clause has made. */
+    private String withCollations(Handle handle, String index) {
+        return handle.select("SELECT name, coll FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno", index)
+                .map((row, context) -> dialect.quote(text(row, 1))
+                        + (text(row, 2).equals("BINARY") ? "" : " COLLATE " + dialect.quote(text(row, 2))))
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static List<String> primaryKey(Handle handle, String table) {
+        return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table)
+                .mapTo(String.class)
+                .list();
+    }
+
+    /** A key may spell its parent in any case, and need not name its columns. A deferred one is known by its first column. */
+    private static List<Constraint> foreignKeys(Handle handle, String table, Set<String> deferred) {
+        Map<Integer, List<Link>> keys = handle.select("""
+                        SELECT k.id, coalesce((SELECT name FROM sqlite_master WHERE type = 'table' AND name = k."table" COLLATE NOCASE), k."table"),
+                          k."from", k."to", trim(replace(replace('ON UPDATE ' || k.on_update || ' ON DELETE ' || k.on_delete,
+                            'ON UPDATE NO ACTION', ''), 'ON DELETE NO ACTION', ''))
+                        FROM pragma_foreign_key_list(?) k ORDER BY k.id DESC, k.seq""", table)
+                .map((row, context) ->
+                        new Link(row.getInt(1), text(row, 2), text(row, 3), row.getString(4), text(row, 5)))
+                .collect(Collectors.groupingBy(Link::id, LinkedHashMap::new, Collectors.toList()));
+        List<Constraint> found = new ArrayList<>();
+        for (List<Link> key : keys.values()) {
+            Link first = key.get(0);
+            List<String> parentColumns = first.parentColumn() == null
+                    ? primaryKey(handle, first.parent())
+                    : key.stream()
+                            .map(link -> String.valueOf(link.parentColumn()))
+                            .toList();
+            found.add(new Constraint(
+                    Constraint.Kind.FOREIGN_KEY,
+                    "",
+                    key.stream().map(Link::column).toList(),
+                    (first.rules()
+                                    + (deferred.contains(first.column().toLowerCase(Locale.ROOT))
+                                            ? " DEFERRABLE INITIALLY DEFERRED"
+                                            : ""))
+                            .strip(),
+                    new Constraint.Parent("", first.parent(), parentColumns)));
+        }
+        return found;
+    }
+
+    @Override
+    public boolean columnsIgnoreCase() {
+        return true;
+    }
+
+    @Override
+    public boolean areOptions(String sql) {
+        return OPTIONS.matcher(sql).matches();
+    }
+
+    @Override
+    public boolean addsConstraints() {
+        return false;
+    }
+
+    @Override
+    public boolean enforcesForeignKeys(Handle handle) {
+        return handle.select("PRAGMA foreign_keys").mapTo(Boolean.class).one();
+    }
+
+    /** A primary key of one INTEGER numbers its rows by itself. */
+    @Override
+    public @Nullable String sequenceClause(String column, Sequence sequence, boolean own, List<String> key) {
+        return key.equals(List.of(column)) ? "" : null;
+    }
+
+    @Override
+    public String keySuffix(Sequence own) {
+        return own.options().equals(AUTOINCREMENT) ? " " + AUTOINCREMENT : "";
+    }
+
+    @Override
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {
+        long last = used.getMax();
+        if (sequence.options().equals(AUTOINCREMENT)
+                && handle.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", last, table.table())
+                        == 0) {
+            handle.execute("INSERT INTO sqlite_sequence (name, seq) VALUES (?, ?)", table.table(), last);
+        }
+    }
+
+    /** SQLite alters no column, so the table is made again. CAST would keep only 15 digits of a real number. */
+    @Override
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        String old = dialect.quote(column.name());
+        String value = dialect.types().existing(type).kind() == ColumnType.Kind.TEXT
+                ? "CASE typeof(" + old + ") WHEN 'real' THEN quote(" + old + ") ELSE " + old + " END"
+                : old;
+        rebuild(handle, table, column, rest -> type + rest, value);
+    }
+
+    @Override
+    public void removeDefault(Handle handle, TableName table, TableColumn column) {
+        String value = Pattern.quote(handle.select(
+                        "SELECT dflt_value FROM pragma_table_info(?) WHERE name = ?", table.table(), column.name())
+                .mapTo(String.class)
+                .findOne()
+                .orElse("NULL"));
+        rebuild(
+                handle,
+                table,
+                column,
+                rest -> column.type().name() + rest.replaceFirst(" DEFAULT (" + value + "|\\(" + value + "\\))", ""),
+                dialect.quote(column.name()));
+    }
+
+    /** @param change takes the table's SQL after the column's type, and returns that after its name */
+    private void rebuild(
+            Handle handle, TableName table, TableColumn column, UnaryOperator<String> change, String value) {
+        String name = dialect.quote(table.table());
+        String sql = statement(handle, table.table());
+        String declared = dialect.quote(column.name()) + " " + column.type().name();
+        int at = Math.max(sql.indexOf("(" + declared), sql.indexOf(", " + declared));
+        if (at < 0 || enforcesForeignKeys(handle)) {
+            throw new ConnectionException(
+                    new SQLException(at < 0 ? "the table was made again" : "its foreign keys are enforced"));
+        }
+        at = sql.indexOf(declared, at);
+        List<String> others = handle.select(
+                        "SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table' AND sql IS NOT NULL",
+                        table.table())
+                .mapTo(String.class)
+                .list();
+        List<String> columns = handle.select("SELECT name FROM pragma_table_info(?)", table.table())
+                .mapTo(String.class)
+                .map(dialect::quote)
+                .list();
+        String old = dialect.quote(column.name());
+        execute(
+                handle,
+                "CREATE TEMP TABLE millrace_rows AS SELECT * FROM " + name + " ORDER BY "
+                        + (sql.matches("(?is).*WITHOUT ROWID.{0,9}") ? "1" : "rowid"));
+        execute(handle, "DROP TABLE " + name);
+        execute(handle, sql.substring(0, at) + old + " " + change.apply(sql.substring(at + declared.length())));
+        execute(
+                handle,
+                "INSERT INTO " + name + " (" + String.join(", ", columns) + ") SELECT "
+                        + columns.stream()
+                                .map(each -> each.equals(old) ? value : each)
+                                .collect(Collectors.joining(", "))
+                        + " FROM temp.millrace_rows");
+        execute(handle, "DROP TABLE temp.millrace_rows");
+        others.forEach(other -> execute(handle, other));
+    }
+}
