@@ -37,6 +37,12 @@
       <artifactId>connect-api</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- A plugin's warnings go to the log of Kafka Connect. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For the headers of records. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

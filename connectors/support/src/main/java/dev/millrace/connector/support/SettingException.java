@@ -1,5 +1,9 @@
 package dev.millrace.connector.support;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -9,16 +13,21 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
 
 /** A wrong setting. Has its name, so that validation can show the error beside the setting. */
-public final class SettingException extends ConfigException {
+public final class SettingException extends ConfigException implements Problem.Carrier {
 
     private final String setting;
-    private final String reason;
+    private final transient Text reason;
 
     /** Creates the exception; its message begins with the setting's name. */
-    public SettingException(String setting, String reason) {
+    public SettingException(String setting, Object reason) {
         super(setting + ": " + reason);
         this.setting = setting;
-        this.reason = reason;
+        this.reason = Text.of(reason);
+    }
+
+    /** See {@link Text#withRemedy} for the remedy and its values. */
+    public SettingException(String setting, Object cause, String remedy, Object... values) {
+        this(setting, Text.of(cause).withRemedy(remedy, values));
     }
 
     /**
@@ -48,6 +57,12 @@ public final class SettingException extends ConfigException {
     }
 
     public String reason() {
-        return reason;
+        return reason.toString();
+    }
+
+    @Override
+    public Problem problem() {
+        return Problem.of(Code.INVALID_SETTING, Term.setting(setting), ": ", reason)
+                .about(Term.setting(setting));
     }
 }

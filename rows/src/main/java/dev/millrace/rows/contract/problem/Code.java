@@ -1,16 +1,45 @@
 package dev.millrace.rows.contract.problem;
 
-/** The kind of a problem. Codes name no connector, and each has a section in the manual. */
+import java.util.Locale;
+
+/** The kind of a problem. Codes name no connector, and each has a section in {@code docs/problems.md}. */
 public enum Code {
+    INVALID_PIPELINE,
     INVALID_SETTING,
+    UNKNOWN_SETTING,
     UNREACHABLE,
+    STALLED,
+    ACCESS_DENIED,
     MISSING_TABLE,
-    /** A table's columns or key don't fit its reader. */
+    MISSING_KEY,
     TABLE_MISMATCH,
-    BAD_ROW;
+    BAD_ROW,
+    ROW_TOO_LARGE,
+    CHANGED_VALUE,
+    LEFT_OUT,
+    STALE_OFFSETS,
+    INCOMPLETE_TARGET,
+    NO_CHANGE_LOG,
+    OUT_OF_MEMORY,
+    OTHER;
 
     /** Returns whether such a problem may pass without a user's help. */
     public boolean isTransient() {
-        return this == UNREACHABLE;
+        return this == UNREACHABLE || this == STALLED;
+    }
+
+    /** Returns its section, as {@code millrace docs} takes it. */
+    public String placeInManual() {
+        return "problems#" + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a problem of this kind. See {@link Text#withRemedy} for the remedy and its values. */
+    public Problem of(Object cause, String remedy, Object... values) {
+        return Problem.of(this, cause).withRemedy(remedy, values);
+    }
+
+    /** Like {@link #of}, as an exception. */
+    public ProblemException error(Object cause, String remedy, Object... values) {
+        return new ProblemException(of(cause, remedy, values));
     }
 }

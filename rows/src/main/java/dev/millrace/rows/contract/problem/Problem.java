@@ -1,34 +1,100 @@
 package dev.millrace.rows.contract.problem;
 
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A fault or risk that a user should know of.
  *
  * @param subject the thing concerned; null for the whole connector
- * @param isWarning whether the work goes on
+ * @param warning whether the work goes on
+ * @param text the cause, and then the remedy
  */
-public record Problem(Code code, @Nullable Term subject, boolean isWarning, Text cause, Text remedy) {
-    /** Returns an error. {@link Text#of} joins the parts of its cause. */
+public record Problem(Code code, @Nullable Term subject, boolean warning, Text text) {
+    private static final Set<Term.Kind> SUBJECTS = Set.of(Term.Kind.TABLE, Term.Kind.COLUMN, Term.Kind.ROW);
+    private static final int CAUSES_MAX = 32;
+
+    /** An exception whose message is a problem. */
+    public interface Carrier {
+        Problem problem();
+    }
+
+    public Problem {
+        code = Objects.requireNonNullElse(code, Code.OTHER); // A later release may have more codes.
+    }
+
+    /** Returns an error about the first table, column or row of its cause. {@link Text#of} joins the parts. */
     public static Problem of(Code code, @Nullable Object... cause) {
-        return new Problem(code, null, false, Text.of(cause), Text.EMPTY);
+        Text text = Text.of(cause);
+        Stream<Term> things = text.terms().stream().filter(term -> SUBJECTS.contains(term.kind()));
+        return new Problem(code, things.findFirst().orElse(null), false, text);
+    }
+
+    /** Returns an exception's message, as the problem that it or a cause carries. Without one, the code is {@link Code#OTHER}. */
+    public static Problem from(Throwable error) {
+        return from(error, Objects.requireNonNullElseGet(error.getMessage(), error::toString));
+    }
+
+    /** Like {@link #from(Throwable)}, for a message that quotes the exception. */
+    public static Problem from(Throwable error, String message) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .filter(Carrier.class::isInstance)
+                .findFirst()
+                .map(carrier -> ((Carrier) carrier).problem().edit(own -> message))
+                .orElseGet(() -> of(Code.OTHER, message));
     }
 
     public Problem about(Term thing) {
-        return new Problem(code, thing, isWarning, cause, remedy);
+        return new Problem(code, thing, warning, text);
     }
 
-    public Problem withRemedy(@Nullable Object... parts) {
-        return new Problem(code, subject, isWarning, cause, Text.of(parts));
+    /** Gives a code to a problem that has none but {@link Code#OTHER}. */
+    public Problem orCode(Code known) {
+        return new Problem(code == Code.OTHER ? known : code, subject, warning, text);
+    }
+
+    public Problem withText(@Nullable Object... parts) {
+        return new Problem(code, subject, warning, Text.of(parts));
+    }
+
+    /** See {@link Text#withRemedy}. */
+    public Problem withRemedy(String template, @Nullable Object... values) {
+        return withText(text.withRemedy(template, values));
+    }
+
+    /** Changes the whole line, such as to hide secrets. See {@link Text#within}. */
+    public Problem edit(UnaryOperator<String> change) {
+        return withText(text.within(change.apply(toString())));
     }
 
     public Problem asWarning() {
-        return new Problem(code, subject, true, cause, remedy);
+        return new Problem(code, subject, true, text);
+    }
+
+    public boolean isWarning() {
+        return warning;
+    }
+
+    /** Shows this as a warning of the connector or task whose thread calls, and logs it in the name of the calling class. */
+    public void raise() {
+        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .getCallerClass();
+        WarningListener.OF_THREAD.get().onRaised(asWarning(), LoggerFactory.getLogger(caller));
+    }
+
+    /** Ends the warnings with this code and subject that the calling connector or task has raised. */
+    public void withdraw() {
+        WarningListener.OF_THREAD.get().onWithdrawn(this);
     }
 
     /** Returns the line for a user of Connect's settings and REST API. */
     @Override
     public String toString() {
-        return remedy.terms().isEmpty() ? cause.toString() : cause + "; " + remedy;
+        return text.toString();
     }
 }

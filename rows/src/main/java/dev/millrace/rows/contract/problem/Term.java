@@ -1,30 +1,100 @@
 package dev.millrace.rows.contract.problem;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A thing that a problem names. Its {@code toString} has the words for a user of Connect's settings and REST API. */
-public sealed interface Term {
-    /** Words that each front end shows as they are. */
-    record Words(String text) implements Term {
-        @Override
-        public String toString() {
-            return text;
-        }
+/**
+ * A piece of a problem's text: plain words, or a thing or action that a front end may call by another name. It is one record for all kinds,
+ * so a reader of its JSON can show a kind that it does not know.
+ *
+ * @param text the words for a user of Connect's settings and REST API
+ * @param name as the kind says; otherwise empty
+ * @param value of a setting, if the text names one
+ * @param position of a row in its topic
+ */
+public record Term(
+        Kind kind,
+        String text,
+        String name,
+        @Nullable String value,
+        @Nullable Position position) {
+    public static final Term TOLERANCE =
+            of(Kind.TOLERANCE, "errors.tolerance=all and errors.deadletterqueue.topic.name", "");
+    public static final Term START_AGAIN =
+            of(Kind.START_AGAIN, "reset the connector's offsets (in a run or copy, with --fresh)", "");
+
+    public enum Kind {
+        WORDS,
+        /** The punctuation between the cause and the remedy. */
+        REMEDY,
+        SETTING,
+        /** An item of a setting that is a list. */
+        ITEM,
+        /** A key of a pipeline file, by its name or its path. */
+        KEY,
+        /** Named by the topic of its rows. */
+        TABLE,
+        COLUMN,
+        /** Named by its topic if it has a position, and otherwise by its place in the source. */
+        ROW,
+        /** Named by its class. */
+        TRANSFORM,
+        /** The largest record of the named topic. */
+        SIZE_LIMIT,
+        /** The settings that set bad rows aside. */
+        TOLERANCE,
+        START_AGAIN,
+        SET_OFFSETS,
+        /** Gives a sink new offsets, and keeps its rows. */
+        RENAME,
+        CORRECT_ROW,
+        /** Advice that only the author of a pipeline file can follow. */
+        FILE_ADVICE
     }
 
-    /** @param value null if the problem names none */
-    record Setting(String name, @Nullable String value) implements Term {
-        @Override
-        public String toString() {
-            return value == null ? name : name + "=" + value;
-        }
+    public record Position(int partition, long offset) {}
+
+    public Term {
+        kind = Objects.requireNonNullElse(kind, Kind.WORDS); // A later release may have more kinds.
     }
 
-    /** A table, by the topic of its rows. */
-    record Table(String topic) implements Term {
-        @Override
-        public String toString() {
-            return topic;
-        }
+    public static Term of(Kind kind, String text, String name) {
+        return new Term(kind, text, name, null, null);
+    }
+
+    public static Term setting(String name) {
+        return of(Kind.SETTING, name, name);
+    }
+
+    public static Term setting(String name, Object value) {
+        return new Term(Kind.SETTING, name + "=" + value, name, value.toString(), null);
+    }
+
+    /** Returns a key of a source or sink, which reads like {@code cursor:}. */
+    public static Term key(String name) {
+        return of(Kind.KEY, name + ":", name);
+    }
+
+    public static Term table(String topic) {
+        return of(Kind.TABLE, topic, topic);
+    }
+
+    public static Term column(String name) {
+        return of(Kind.COLUMN, name, name);
+    }
+
+    public static Term row(String topic, int partition, long offset) {
+        String text = "topic " + topic + " partition " + partition + " offset " + offset;
+        return new Term(Kind.ROW, text, topic, null, new Position(partition, offset));
+    }
+
+    /** Returns the same thing in other words. */
+    public Term as(String words) {
+        return new Term(kind, words, name, value, position);
+    }
+
+    @Override
+    public String toString() {
+        return text;
     }
 }
