@@ -13,7 +13,7 @@
 
   <artifactId>millrace-connector-support</artifactId>
   <name>Millrace :: connectors :: support</name>
-  <description>The conventions that all plugins share: settings, headers, and signals to a worker.</description>
+  <description>The conventions that all plugins share: settings and their translation.</description>
 
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@ import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.common.metrics.Sensor;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics of a plugin. Passes its gauges {@code outage}, {@code waiting-ms}, {@code long-work} and {@code mirror-*} on to its vitals. Thread-safe. */
+/** The metrics of a plugin. Passes the documented gauges {@code outage}, {@code waiting-ms} and {@code long-work} on to its vitals. Thread-safe. */
 public record HealthMetrics(PluginMetrics metrics, Vitals vitals) implements PluginMetrics {
 
     @Override
@@ -34,8 +34,6 @@ public record HealthMetrics(PluginMetrics metrics, Vitals vitals) implements Plu
             vitals.declareWaiting(() -> value.get() instanceof Number ageMs ? ageMs.longValue() : 0);
         } else if (name.name().equals("long-work")) {
             vitals.declareLongWork(() -> value.get() instanceof Number flag && flag.intValue() == 1);
-        } else if (name.name().startsWith(MirrorGauges.PREFIX)) {
-            vitals.mirror().declare(name.name(), value);
         }
     }
 

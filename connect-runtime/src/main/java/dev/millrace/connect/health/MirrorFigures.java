@@ -1,16 +1,18 @@
 package dev.millrace.connect.health;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a mirror.
  *
- * @param phases by topic: waiting, loading, following, reading again or compared
+ * @param phases the label of each topic's {@link Phase}
  * @param delayMs of the topics behind the source; null if unknown
  * @param retainedBytes the log that the database keeps for the mirror, when it was last asked; null if it keeps none
  * @param halted whether the mirror is paused, stopped or failing, so that this log grows
@@ -21,13 +23,16 @@ public record MirrorFigures(
         @JsonProperty("retained_bytes") @Nullable Long retainedBytes,
         boolean halted) {
 
-    static final String WAITING = "waiting";
-
     /** PostgreSQL's default for its whole log. The shipped alert has the same limit. */
     private static final long RETAINED_BYTES_MAX = 1L << 30;
 
     public MirrorFigures {
         phases = Collections.unmodifiableMap(new TreeMap<>(phases));
+    }
+
+    /** Returns whether each table is in one of these phases. */
+    public boolean allAre(Phase... wanted) {
+        return Stream.of(wanted).map(Phase::label).toList().containsAll(phases.values());
     }
 
     /** Returns the warning about the database's disk. Its text has no figure that changes, so that it counts once. */

@@ -1,6 +1,9 @@
 package dev.millrace.connect.health;
 
+import dev.millrace.rows.contract.LogStatus;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -10,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Decides the figures of a mirror. They outlast its task, since a database keeps most log while no task reads it. One thread. */
 public final class MirrorState {
 
+    static final long NEVER = Long.MIN_VALUE;
+
     /** Each change of the figures is a record for all workers, so the numbers change less often. */
     private static final long SAMPLE_INTERVAL_MS = 2_000;
 
@@ -18,7 +23,7 @@ public final class MirrorState {
 
     private @Nullable MirrorFigures last;
     private long nextSampleMs;
-    private long logSeenMs = MirrorGauges.NEVER;
+    private long logSeenMs = NEVER;
 
     /** @param inherited the figures that the part's previous worker has published */
     public MirrorState(@Nullable MirrorFigures inherited) {
@@ -35,8 +40,9 @@ public final class MirrorState {
     }
 
     /** Returns the figures for the task. */
-    public MirrorFigures ofTask(MirrorGauges gauges, Supplier<List<String>> topics, boolean halted, long nowMs) {
-        MirrorFigures sampled = sample(gauges, topics.get(), nowMs);
+    public MirrorFigures ofTask(
+            @Nullable LogStatus log, long comparedAtMs, Supplier<List<String>> topics, boolean halted, long nowMs) {
+        MirrorFigures sampled = sample(log, comparedAtMs, topics.get(), nowMs);
         MirrorFigures next = halted ? waiting(sampled, true) : sampled;
         if (last == null || last.halted() != halted || !last.phases().equals(next.phases()) || nowMs >= nextSampleMs) {
             nextSampleMs = nowMs
@@ -50,28 +56,31 @@ public final class MirrorState {
         return last;
     }
 
-    private MirrorFigures sample(MirrorGauges gauges, List<String> topics, long nowMs) {
-        MirrorFigures ofLog = gauges.ofLog();
-        if (ofLog != null) {
+    private MirrorFigures sample(@Nullable LogStatus log, long comparedAtMs, List<String> topics, long nowMs) {
+        if (log != null && hasReachedSource(log)) {
             logSeenMs = nowMs;
-            return ofLog;
+            Map<String, String> phases = new HashMap<>();
+            log.phases().forEach((topic, phase) -> phases.put(topic, phase.label()));
+            return new MirrorFigures(phases, log.delayMs(), log.retainedBytes(), false);
         }
-        long comparedAtMs = gauges.comparedAtMs();
         if (comparedAtMs > logSeenMs) {
-            return new MirrorFigures(all(topics, "compared"), Math.max(0, nowMs - comparedAtMs), null, false);
+            return new MirrorFigures(all(topics, Phase.COMPARED), Math.max(0, nowMs - comparedAtMs), null, false);
         }
-        if (last != null && (topics.isEmpty() || last.retainedBytes() != null || logSeenMs != MirrorGauges.NEVER)) {
+        if (last != null && (topics.isEmpty() || last.retainedBytes() != null || logSeenMs != NEVER)) {
             return waiting(last, false);
         }
-        return new MirrorFigures(all(topics, "loading"), null, null, false);
+        return new MirrorFigures(all(topics, Phase.LOADING), null, null, false);
+    }
+
+    private static boolean hasReachedSource(LogStatus log) {
+        return log.retainedBytes() != null || !log.phases().values().stream().allMatch(Phase.WAITING::equals);
     }
 
     private static MirrorFigures waiting(MirrorFigures known, boolean halted) {
-        return new MirrorFigures(
-                all(known.phases().keySet(), MirrorFigures.WAITING), null, known.retainedBytes(), halted);
+        return new MirrorFigures(all(known.phases().keySet(), Phase.WAITING), null, known.retainedBytes(), halted);
     }
 
-    private static Map<String, String> all(Collection<String> topics, String phase) {
-        return topics.stream().distinct().collect(Collectors.toMap(topic -> topic, topic -> phase));
+    private static Map<String, String> all(Collection<String> topics, Phase phase) {
+        return topics.stream().distinct().collect(Collectors.toMap(topic -> topic, topic -> phase.label()));
     }
 }

@@ -2,7 +2,11 @@ package dev.millrace.connect.health;
 
 import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.health.Symptoms.Standstill;
+import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.LogStatus;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,7 +46,8 @@ public final class Vitals {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable String> newSetback = new AtomicReference<>();
     private final AtomicBoolean evidenceWanted = new AtomicBoolean();
-    private final MirrorGauges mirror = new MirrorGauges();
+    private volatile @Nullable Object plugin;
+    private volatile long comparedAtMs = MirrorState.NEVER;
     private volatile @Nullable String setback;
     private volatile boolean passed;
     private volatile Evidence idleness = Evidence.NONE;
@@ -95,7 +100,7 @@ public final class Vitals {
     }
 
     public boolean declaresOutage() {
-        return outage != null;
+        return outage != null || contact().isPresent();
     }
 
     /** Sets the part's own word on the age of its oldest request without an answer. */
@@ -109,11 +114,29 @@ public final class Vitals {
     }
 
     public boolean doesLongWork() {
-        return longWork.getAsBoolean();
+        return contact().map(Contact::doesLongWork).orElseGet(longWork::getAsBoolean);
     }
 
-    public MirrorGauges mirror() {
-        return mirror;
+    /** Sets the running connector or task, which may tell its state through the contract; null between two tasks. */
+    public void observe(@Nullable Object instance) {
+        plugin = instance;
+    }
+
+    /** Notes that a mirror's comparison is complete, with the time of its start. */
+    public void onCompared(long startMs) {
+        comparedAtMs = startMs;
+    }
+
+    public long comparedAtMs() {
+        return comparedAtMs;
+    }
+
+    public @Nullable LogStatus logStatus() {
+        return plugin instanceof TableSourceTask task ? task.logStatus() : null;
+    }
+
+    private Optional<Contact> contact() {
+        return plugin instanceof Contact.Owner owner ? Optional.of(owner.contact()) : Optional.empty();
     }
 
     /** Asks for an early commit, since only a commit shows that records have passed. */
@@ -141,13 +164,14 @@ public final class Vitals {
 
     public @Nullable String outage() {
         Supplier<String> word = outage;
-        String cause = word == null ? "" : word.get();
+        String cause = contact().map(Contact::outage).orElseGet(() -> word == null ? "" : word.get());
         return cause.isEmpty() ? null : cause;
     }
 
     /** Returns the longest wait of the part's clients and further threads. */
     public Standstill standstill(long nowMs) {
-        var longest = new Standstill("A request to its system has no answer", nowMs - waitingMs.getAsLong());
+        long waitedMs = contact().map(Contact::waitingMs).orElseGet(waitingMs::getAsLong);
+        var longest = new Standstill("A request to its system has no answer", nowMs - waitedMs);
         for (Watch watch : watches) {
             long sinceMs = watch.sinceMs(nowMs);
             if (sinceMs < longest.sinceMs()) {

@@ -1,20 +1,19 @@
 package dev.millrace.connect.mirror;
 
-import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the changes of a task that follows a log, and obeys its {@link MirrorSignal}s, in steps of bounded size. */
+/** Sends the changes of a task that follows a log, and applies its other {@link SourceEvent}s, in steps of bounded size. */
 public final class LogRelay {
 
     /** The log waits for so many steps of a comparison, so that the changes of a small table are one group. */
@@ -37,7 +36,7 @@ public final class LogRelay {
     private final MirrorRecords records;
     private final MirrorOutput out;
     private final @Nullable DeliveredKeys delivered;
-    private final Queue<SourceRecord> input = new ArrayDeque<>();
+    private final Queue<SourceEvent> input = new ArrayDeque<>();
 
     /** Work for which the input waits. Each step tells whether more is left. */
     private final Queue<BooleanSupplier> urgent = new ArrayDeque<>();
@@ -47,8 +46,8 @@ public final class LogRelay {
 
     private @Nullable Round round;
 
-    /** The signal of the comparison that runs between the changes. */
-    private @Nullable SourceRecord aside;
+    /** The offset that ends the comparison that runs between the changes. */
+    private SourceEvent.@Nullable Offset aside;
 
     private int groupSteps;
     private boolean isInTransaction;
@@ -74,7 +73,7 @@ public final class LogRelay {
     }
 
     /** @param task asked when there is room for its next records */
-    public void step(Supplier<List<SourceRecord>> task) {
+    public void step(Supplier<List<SourceEvent>> task) {
         if (!urgent.isEmpty()) {
             if (!urgent.element().getAsBoolean()) {
                 urgent.remove();
@@ -103,7 +102,7 @@ public final class LogRelay {
             return false;
         }
         if (!round.step()) {
-            out.accept(aside, null);
+            out.store(aside);
             endRound();
             return true;
         }
@@ -114,16 +113,16 @@ public final class LogRelay {
     }
 
     private boolean beginsLargeGroup() {
-        return !input.isEmpty()
-                && isChange(input.element())
-                && input.stream().noneMatch(record -> MirrorSignal.of(record) == MirrorSignal.COMMIT);
+        return input.peek() instanceof SourceEvent.Changes
+                && input.stream().noneMatch(SourceEvent.Commit.class::isInstance);
     }
 
     private void learnKeys() {
         DeliveredKeys keys = delivered;
         if (keys != null) {
             input.stream()
-                    .filter(LogRelay::isChange)
+                    .flatMap(event ->
+                            event instanceof SourceEvent.Changes changes ? changes.records().stream() : Stream.empty())
                     .map(SourceRecord::topic)
                     .distinct()
                     .filter(topic -> !keys.knows(topic))
@@ -131,10 +130,6 @@ public final class LogRelay {
                             topic,
                             () -> urgent.add(keys.learn(topic, ports.changes().topics(), records))));
         }
-    }
-
-    private static boolean isChange(SourceRecord record) {
-        return record.topic() != null && Mirror.LOG.equals(record.sourcePartition());
     }
 
     /** A topic is read as far as it is committed. A task sees to it that no group has to be divided for that. */
@@ -148,58 +143,52 @@ public final class LogRelay {
         });
     }
 
-    private void take(SourceRecord record) {
-        MirrorSignal signal = MirrorSignal.of(record);
-        if (signal != null) {
-            obey(signal, record);
-        } else if (isChange(record)) {
-            change(record);
-        } else if (round != null) {
-            conversion.addRow(record, round);
+    private void take(SourceEvent event) {
+        if (event instanceof SourceEvent.Changes changes) {
+            changes.records().forEach(this::change);
+        } else if (event instanceof SourceEvent.Offset offset) {
+            out.store(offset);
+        } else if (event instanceof SourceEvent.Commit) {
+            isInTransaction = false;
+            out.endGroup();
+        } else if (event instanceof SourceEvent.Truncate truncate) {
+            truncate.topics().forEach(topic -> afterCommit(topic, () -> truncate(topic)));
+        } else if (event instanceof SourceEvent.Read read) {
+            afterCommit(read.topics().get(0), () -> beginRound(read));
+        } else if (event instanceof SourceEvent.Cancel) {
+            endRound();
+        } else if (event instanceof SourceEvent.CaughtUp) {
+            hasCaughtUp = true;
+        } else if (round != null) { // The rows of a cancelled reading may still arrive.
+            take(event, round);
         }
     }
 
-    private void obey(MirrorSignal signal, SourceRecord record) {
-        List<String> topics = MirrorSignal.topics(record);
-        switch (signal) {
-            case FOLLOW -> throw new IllegalStateException("a task follows its log once");
-            case STORE -> out.accept(record, null);
-            case COMMIT -> {
-                isInTransaction = false;
-                out.endGroup();
-            }
-            case TRUNCATE -> topics.forEach(topic -> afterCommit(topic, () -> truncate(topic)));
-            case READ, READ_AMID_CHANGES, READ_ON -> afterCommit(topics.get(0), () -> beginRound(signal, topics));
-            case PROGRESS -> {
-                if (round != null && round.sendsAtOnce(topics.get(0))) {
-                    out.accept(record, null);
-                }
-            }
-            case COMPARE -> {
-                Round read = Objects.requireNonNull(round);
-                read.include(topics);
-                read.leaveGroupOpen();
-                isInTransaction = true;
-                urgent.add(read::step);
-                urgent.add(() -> {
-                    endRound();
-                    return false;
-                });
-            }
-            case COMPARE_ASIDE -> {
-                Objects.requireNonNull(round).include(topics);
-                aside = record;
-            }
-            case CANCEL -> endRound();
-            case CAUGHT_UP -> hasCaughtUp = true;
+    private void take(SourceEvent event, Round reading) {
+        if (event instanceof SourceEvent.Rows rows) {
+            rows.records().forEach(row -> conversion.addRow(row, reading));
+        } else if (event instanceof SourceEvent.Progress progress && reading.sendsAtOnce(progress.topic())) {
+            out.store(progress.offset());
+        } else if (event instanceof SourceEvent.Compare compare) {
+            reading.include(compare.topics());
+            reading.leaveGroupOpen();
+            isInTransaction = true;
+            urgent.add(reading::step);
+            urgent.add(() -> {
+                endRound();
+                return false;
+            });
+        } else if (event instanceof SourceEvent.CompareAside compare) {
+            reading.include(compare.topics());
+            aside = compare.done();
         }
     }
 
-    private void beginRound(MirrorSignal kind, List<String> topics) {
-        round = new Round(kind, ports.readings(), offsets, records, out);
+    private void beginRound(SourceEvent.Read read) {
+        round = new Round(read.kind(), ports.readings(), offsets, records, out);
         round.listen(this::isNews);
-        if (kind == MirrorSignal.READ_AMID_CHANGES) {
-            round.include(topics);
+        if (read.kind() == SourceEvent.Read.Kind.AMID_CHANGES) {
+            round.include(read.topics());
         }
     }
 

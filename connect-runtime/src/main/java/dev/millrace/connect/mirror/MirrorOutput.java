@@ -1,5 +1,6 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.rows.contract.SourceEvent;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,10 @@ public interface MirrorOutput {
 
     /** @param record null if only the offset moves */
     void accept(SourceRecord offset, @Nullable ProducerRecord<byte[], byte[]> record);
+
+    default void store(SourceEvent.Offset offset) {
+        accept(new SourceRecord(offset.partition(), offset.value(), null, null, null), null);
+    }
 
     /** Begins the records that a target applies together, unless such a group is open. */
     void beginGroup();

@@ -1,7 +1,8 @@
 package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceEvent.Read;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class Round {
         SourceRecord changing;
 
         /** Whether the topic will have the snapshot's rows and no others. */
-        boolean isWhole = kind != MirrorSignal.READ_ON;
+        boolean isWhole = kind != Read.Kind.RESUMED;
 
         @Nullable
         ProducerRecord<byte[], byte[]> definition;
@@ -61,7 +62,7 @@ public final class Round {
         }
     }
 
-    private final MirrorSignal kind;
+    private final Read.Kind kind;
     private final Workspace workspace;
     private final MirrorOffsets offsets;
     private final MirrorRecords records;
@@ -74,9 +75,7 @@ public final class Round {
     private long sent;
     private boolean endsGroup = true;
 
-    /** @param kind the signal that begins such a reading */
-    public Round(
-            MirrorSignal kind, Workspace workspace, MirrorOffsets offsets, MirrorRecords records, MirrorOutput out) {
+    public Round(Read.Kind kind, Workspace workspace, MirrorOffsets offsets, MirrorRecords records, MirrorOutput out) {
         this.kind = kind;
         this.workspace = workspace;
         this.offsets = offsets;
@@ -91,7 +90,7 @@ public final class Round {
         if (!table.hasRecords) {
             table.hasRecords = true;
             TableKey key = TableKey.of(record);
-            if (!table.isNew && kind == MirrorSignal.READ && table.key.isReplacedBy(key)) {
+            if (!table.isNew && kind == Read.Kind.WHOLE && table.key.isReplacedBy(key)) {
                 // The offset keeps the old key until all its rows are deleted.
                 SourceRecord before = table.changing;
                 table.rekeying = new Rekeying(row, workspace, records, tombstone -> send(before, tombstone));
@@ -171,8 +170,8 @@ public final class Round {
     }
 
     private Table open(String topic) {
-        boolean isNew = kind == MirrorSignal.READ_ON
-                || (kind == MirrorSignal.READ
+        boolean isNew = kind == Read.Kind.RESUMED
+                || (kind == Read.Kind.WHOLE
                         && workspace.topics().ends(topic).stream().allMatch(end -> end == 0));
         return new Table(topic, isNew, offsets.key(topic));
     }
@@ -229,7 +228,7 @@ public final class Round {
             out.accept(table.done, null);
         }
         if (resends) {
-            out.accept(MirrorSignal.STORE.toRecord(List.of(), MirrorOffsets.resendPartition(topic), Map.of()), null);
+            out.store(new SourceEvent.Offset(MirrorOffsets.resendPartition(topic), Map.of()));
         }
         return false;
     }

@@ -1,75 +1,64 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.connect.health.Vitals;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
-import org.apache.kafka.connect.source.SourceTaskContext;
-import org.jspecify.annotations.Nullable;
 
 /** Reads all rows of a mirror, each time with a new task of its connector. A task that follows a log has no end. Task's thread only. */
 public final class MirrorSource {
 
     private final Supplier<SourceTask> tasks;
-    private final Function<PluginMetrics, SourceTaskContext> contexts;
+    private final SourceContext context;
+    private final String cluster;
+    private final SourceInstance instance;
+    private final Vitals vitals;
     private final InstanceMetrics metrics;
-    private final Supplier<Optional<Boolean>> caughtUp;
-    private final Supplier<List<String>> declaredTopics;
     private volatile List<String> lastTopics = List.of();
-    private @Nullable SourceTask task;
 
-    /** The last two read the metrics of the present task. */
     public MirrorSource(
-            Supplier<SourceTask> tasks,
-            Function<PluginMetrics, SourceTaskContext> contexts,
-            PluginMetrics metrics,
-            Supplier<Optional<Boolean>> caughtUp,
-            Supplier<List<String>> declaredTopics) {
+            Supplier<SourceTask> tasks, SourceContext context, String cluster, SourceInstance instance, Vitals vitals) {
         this.tasks = tasks;
-        this.contexts = contexts;
-        this.metrics = new InstanceMetrics(metrics);
-        this.caughtUp = caughtUp;
-        this.declaredTopics = declaredTopics;
+        this.context = context;
+        this.cluster = cluster;
+        this.instance = instance;
+        this.vitals = vitals;
+        this.metrics = new InstanceMetrics(context.pluginMetrics());
     }
 
     void start(boolean allowsLog) {
-        SourceTaskContext context = contexts.apply(metrics);
-        task = tasks.get();
-        task.initialize(context);
         Map<String, String> settings = new HashMap<>(context.configs());
         if (!allowsLog) {
             settings.put(Mirror.USES_LOG, "false");
         }
-        task.start(settings);
+        SourceTask task = tasks.get();
+        vitals.observe(task);
+        instance.start(task, new SourceContext(settings, context.offsetStorageReader(), null, metrics), cluster);
     }
 
     boolean isReading() {
-        return task != null;
+        return instance.isStarted();
     }
 
-    /** Returns the next rows, and stops the task after the last. */
-    List<SourceRecord> poll() {
+    /** Returns the next events, and stops the task after the last. */
+    List<SourceEvent> poll() {
         // Asked first, so that the poll still shows the task's last rows or its failure.
-        boolean wasCaughtUp = caughtUp.get()
+        boolean wasCaughtUp = instance.isCaughtUp()
                 .orElseThrow(() -> new ConnectException(
                         "This connector does not tell when it has read all rows, so it can't be a mirror; remove "
                                 + Mirror.ENABLE));
         try {
-            List<SourceRecord> rows =
-                    Objects.requireNonNullElse(Objects.requireNonNull(task).poll(), List.of());
-            if (rows.isEmpty() && wasCaughtUp) {
-                lastTopics = declaredTopics.get();
+            List<SourceEvent> events = instance.read();
+            if (events.isEmpty() && wasCaughtUp) {
+                lastTopics = instance.topics();
                 stop();
             }
-            return rows;
+            return events;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Interrupted in poll", e);
@@ -78,18 +67,15 @@ public final class MirrorSource {
 
     /** Returns the topics of the present reading, or else of the last. Any thread. */
     List<String> topics() {
-        List<String> present = declaredTopics.get();
+        List<String> present = instance.topics();
         return present.isEmpty() ? lastTopics : present;
     }
 
     void stop() {
-        SourceTask started = task;
-        task = null;
         try {
-            if (started != null) {
-                started.stop();
-            }
+            instance.stop();
         } finally {
+            vitals.observe(null);
             metrics.clear();
         }
     }

@@ -1,7 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.whole.WholeTransactions;
-import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The requests of a sink task to the runtime. Offsets, timeouts and commit requests take effect when the connector's call
  * returns, pauses at once. Task's thread only, except {@link #requestCommit}.
  */
-public final class SinkContext implements SinkTaskContext {
+public final class SinkContext implements SinkTaskContext, TableSinkContext {
 
     private static final long NO_TIMEOUT = -1;
 
@@ -115,15 +115,18 @@ public final class SinkContext implements SinkTaskContext {
         return metrics;
     }
 
-    /**
-     * Returns the ids of topics by their names, without unknown ones. A sink that stores offsets in its target needs them to notice
-     * a topic that was created again. Connect's API lacks this method, so plugins find it by reflection.
-     */
+    /** Returns the known ids of topics by their names. This method is documented for plugins that don't use the contract. */
     public Map<String, Uuid> topicIds(Set<String> topics) {
         return topicIds.idsOf(topics);
     }
 
-    /** Returns the partitions of which the connector has committed records. Plugins find this method by reflection too. */
+    @Override
+    public Map<String, String> topicIdsOf(Collection<TopicPartition> partitions) {
+        return topicIds(partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet())).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, id -> id.getValue().toString()));
+    }
+
+    @Override
     public Set<TopicPartition> begun(Set<TopicPartition> partitions) {
         return consumer.committed(partitions).entrySet().stream()
                 .filter(commit -> commit.getValue() != null && commit.getValue().offset() > 0)
@@ -131,18 +134,18 @@ public final class SinkContext implements SinkTaskContext {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a topic has this partition. Plugins find this method by reflection too. */
+    @Override
     public boolean exists(TopicPartition partition) {
         return partition.partition() < consumer.partitionsFor(partition.topic()).size();
     }
 
-    /** See {@link Mirror#requestWholeTransactions}, which finds this method by reflection. */
+    @Override
     public Set<String> requestWholeTransactions() {
         wholeTransactions = true;
         return whole.topics();
     }
 
-    /** See {@link Mirror#awaitCorrection}, which finds this method by reflection. */
+    @Override
     public boolean awaitCorrection(SinkRecord refused) {
         return whole.awaitCorrection(
                 new TopicPartition(refused.originalTopic(), refused.originalKafkaPartition()),

@@ -28,6 +28,7 @@ final class SinkInstance {
     }
 
     void start() {
+        settings.counters().vitals().observe(task);
         task.initialize(context);
         task.start(settings.config());
     }

@@ -59,7 +59,7 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
         return current;
     }
 
-    List<Link<R>> links() {
+    public List<Link<R>> links() {
         return links;
     }
 

@@ -6,15 +6,13 @@ import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.mirror.Round;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.RetriableException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,7 +115,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             } else if (!round.step()) {
                 isEqual = true;
                 hasBeenEqual = true;
-                counters.vitals().mirror().onCompared(roundStartMs);
+                counters.vitals().onCompared(roundStartMs);
                 end(schedule.nextStartMs(roundStartMs, nowMs));
             }
         } catch (TaskStoppingException e) {
@@ -156,8 +154,7 @@ public final class WorkerMirrorTask implements WorkerTask {
         end(nextMs);
         if (badTopic != null) {
             // The log keeps a bad row after its correction, so its table is read instead.
-            ports.outbox()
-                    .accept(MirrorSignal.STORE.toRecord(List.of(), Mirror.tablePartition(badTopic), Map.of()), null);
+            ports.outbox().store(new SourceEvent.Offset(Mirror.tablePartition(badTopic), Map.of()));
         }
     }
 
@@ -166,7 +163,11 @@ public final class WorkerMirrorTask implements WorkerTask {
         roundStartMs = nowMs;
         conversion.begin(false);
         round = new Round(
-                MirrorSignal.READ, ports.work().readings(), ports.outbox().offsets(), records, ports.outbox());
+                SourceEvent.Read.Kind.WHOLE,
+                ports.work().readings(),
+                ports.outbox().offsets(),
+                records,
+                ports.outbox());
         showIdle(false);
         counters.vitals().onCall(Vitals.Call.PLUGIN);
         ports.source().start(allowsLog);
@@ -174,15 +175,17 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private void read(Round reading) {
         counters.vitals().onCall(Vitals.Call.POLL);
-        for (SourceRecord record : ports.source().poll()) {
-            if (record.topic() != null) {
-                conversion.addRow(record, reading);
-            } else if (MirrorSignal.of(record) == MirrorSignal.FOLLOW) {
+        for (SourceEvent event : ports.source().poll()) {
+            if (event instanceof SourceEvent.Rows rows) {
+                rows.records().forEach(row -> conversion.addRow(row, reading));
+            } else if (event instanceof SourceEvent.Offset offset) {
+                ports.outbox().store(offset);
+            } else if (event instanceof SourceEvent.Follow) {
                 hasFollowed = true;
                 conversion.begin(true);
                 relay = new LogRelay(ports.work(), conversion, ports.outbox().offsets(), records, ports.outbox());
             } else {
-                ports.outbox().accept(record, null);
+                throw new IllegalStateException(event.getClass().getSimpleName() + " comes before Follow");
             }
         }
         counters.ledger().onCompared(reading.compared());

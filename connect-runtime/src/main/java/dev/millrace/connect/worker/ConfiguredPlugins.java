@@ -259,6 +259,7 @@ public final class ConfiguredPlugins {
                     Boolean.parseBoolean(own.getOrDefault("negate", "false").trim());
             own.remove("negate");
             Transformation<R> transformation = transformation(alias, own);
+            transformation.configure(own);
             Predicate<R> condition = predicate == null ? null : this.<R>predicate(predicate, connectorConfig);
             links.add(new Transformations.Link<R>(
                     transformation, condition, negate, PluginProxy.classOf(transformation)));
@@ -266,16 +267,15 @@ public final class ConfiguredPlugins {
         return new Transformations<>(links);
     }
 
+    /** Returns a transformation that is not configured yet. */
     @SuppressWarnings("unchecked") // A transformation of one kind of record accepts all kinds.
-    private <R extends ConnectRecord<R>> Transformation<R> transformation(String alias, Map<String, String> own) {
-        Transformation<R> made = plugins.find(
+    <R extends ConnectRecord<R>> Transformation<R> transformation(String alias, Map<String, String> own) {
+        return plugins.find(
                         PluginType.TRANSFORMATION,
                         own.getOrDefault("type", ""),
                         ConnectorDefinition.TRANSFORMS + "." + alias + ".type")
                 .requireVersion(own.get(PluginVersions.SETTING))
                 .newInstance(Transformation.class);
-        made.configure(own);
-        return made;
     }
 
     @SuppressWarnings("unchecked") // As above.

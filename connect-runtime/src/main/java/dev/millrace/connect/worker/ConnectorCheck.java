@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.contract.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /**
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
@@ -99,7 +99,7 @@ public final class ConnectorCheck {
         TableCheck tables = validator.tableCheck();
         found.addAll(review.of(valid, name -> Stream.ofNullable(reachable.get(name))
                 .flatMap(config -> tables.knownTables(config).stream())
-                .map(SourceRecord::topic)
+                .map(Table::topic)
                 .toList()));
         found.addAll(tables.problems(reachable, name -> true));
         return found;

@@ -8,9 +8,10 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.rows.connect.Mirror;
-import java.lang.reflect.Method;
+import dev.millrace.rows.contract.TableSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,18 +28,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has a mirror's connector remove what its database keeps for it, such as a replication slot, when the mirror leaves that database.
- * Connect's API has no such method, so this one is found by reflection:
- *
- * <pre>
- * public List&lt;String&gt; releaseSource(Map&lt;String, String&gt; settings, Map&lt;Map&lt;String, ?&gt;, Map&lt;String, ?&gt;&gt; offsets)
- * </pre>
- *
- * <p>It returns a line for each thing that it has dropped or kept. An instance surrounds one write of configs. One thread.
+ * An instance surrounds one write of configs. One thread.
  */
 public final class MirrorRelease implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorRelease.class);
-    private static final String METHOD = "releaseSource";
     private static final String URL = "connection.url";
     private static final Pattern SERVERS = Pattern.compile("[^/]*//([^/]*)(.*)");
 
@@ -141,31 +135,27 @@ public final class MirrorRelease implements AutoCloseable {
         try {
             Plugin plugin = running.plugin(config);
             var calls = new PluginCalls(worker.settings());
-            Connector connector = calls.call(plugin, METHOD, Map.of(), () -> plugin.newInstance(Connector.class));
-            Method method = connector.getClass().getMethod(METHOD, Map.class, Map.class);
+            Connector connector = calls.call(plugin, "release", Map.of(), () -> plugin.newInstance(Connector.class));
+            if (!(connector instanceof TableSource source)) {
+                return Optional.empty();
+            }
             running.awaitTasksEnded(name);
-            Map<?, ?> offsets = running.offsetRequests().lastOfSource(name, config);
-            Map<String, String> settings = worker.settings()
-                    .withCluster(
-                            FormerSettings.renamed(plugin, running.secrets().resolve(config)), running.clusterId());
-            return calls.call(plugin, METHOD, settings, () -> invoke(method, connector, results, settings, offsets));
-        } catch (NoSuchMethodException e) {
-            return Optional.empty(); // Its system keeps nothing for it.
+            Map<Map<String, ?>, Map<String, ?>> offsets =
+                    new HashMap<>(running.offsetRequests().lastOfSource(name, config));
+            Map<String, String> settings =
+                    FormerSettings.renamed(plugin, running.secrets().resolve(config));
+            String cluster = worker.settings().mirrorCluster(running.clusterId());
+            return calls.call(plugin, "release", settings, () -> {
+                try {
+                    source.release(settings, cluster, offsets).forEach(results);
+                    return Optional.empty();
+                } catch (KafkaException e) {
+                    return Optional.of(reason(e)); // The connector names its own remedy.
+                }
+            });
         } catch (RuntimeException e) {
             return Optional.of(
                     "if its database has a replication slot and a publication for it, drop them by hand: " + reason(e));
-        }
-    }
-
-    private static Optional<String> invoke(
-            Method method, Connector connector, Consumer<String> results, Object... arguments) {
-        try {
-            if (method.invoke(connector, arguments) instanceof List<?> lines) {
-                lines.forEach(line -> results.accept(String.valueOf(line)));
-            }
-            return Optional.empty();
-        } catch (ReflectiveOperationException e) {
-            return Optional.of(reason(Objects.requireNonNullElse(e.getCause(), e)));
         }
     }
 }

@@ -7,27 +7,19 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.PlainValues;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.rows.contract.TableSink;
+import dev.millrace.rows.contract.TableSource;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.connector.Connector;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells which of a connector's records replace each other. Connect's API has no such method, so a connector may have this one,
- * which is found by reflection:
- *
- * <pre>public Function&lt;R, Object&gt; recordIdentity(Map&lt;String, String&gt; settings)</pre>
- *
- * <p>The function returns equal Connect data for the records of one row, and null for a record that is only added. It is closed
- * if it is {@link AutoCloseable}. One thread only, with the connector's class loader.
- */
+/** Tells which of a connector's records replace each other. One thread only, with the connector's class loader. */
 public final class RecordIdentity implements AutoCloseable {
 
     private static final int PLAIN_DIGITS_MAX = 100;
@@ -59,16 +51,13 @@ public final class RecordIdentity implements AutoCloseable {
 
     @SuppressWarnings("unchecked") // The function gets only records of its connector's kind.
     private static RecordIdentity ask(Connector connector, Map<String, String> config) {
-        try {
-            Object function =
-                    connector.getClass().getMethod("recordIdentity", Map.class).invoke(connector, config);
+        if (connector instanceof TableSink sink) {
+            Function<?, ?> function = sink.recordIdentity(config);
             return new RecordIdentity(Basis.CONNECTOR, (Function<ConnectRecord<?>, @Nullable Object>) function);
-        } catch (NoSuchMethodException e) {
-            return new RecordIdentity(Basis.GUESS, RecordIdentity::key);
-        } catch (ReflectiveOperationException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new ConnectException("The connector does not tell the keys of its records: " + cause, cause);
         }
+        return connector instanceof TableSource source && source.keysIdentifyRows()
+                ? new RecordIdentity(Basis.CONNECTOR, ConnectRecord::key)
+                : new RecordIdentity(Basis.GUESS, RecordIdentity::key);
     }
 
     private static @Nullable Object key(ConnectRecord<?> record) {

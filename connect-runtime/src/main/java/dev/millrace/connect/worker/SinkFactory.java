@@ -17,6 +17,7 @@ import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.SideReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.TaskThread;
+import dev.millrace.rows.contract.TableTransform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ record SinkFactory(
         }
     }
 
-    private static List<String> filterSettings(Map<String, String> connectorConfig) {
+    private List<String> filterSettings(Map<String, String> connectorConfig) {
         List<String> links = new ArrayList<>();
         int end = 0;
         for (String alias : ConnectorDefinition.list(connectorConfig.get(ConnectorDefinition.TRANSFORMS))) {
@@ -110,7 +111,9 @@ record SinkFactory(
             links.add(own.toString()
                     + new TreeMap<>(ConnectorDefinition.withPrefix(
                             "predicates." + own.get("predicate") + ".", connectorConfig)));
-            end = own.getOrDefault("type", "").endsWith("ExpressionFilter") ? links.size() : end;
+            end = plugins.transformation(alias, own) instanceof TableTransform<?> known && known.isFilter()
+                    ? links.size()
+                    : end;
         }
         return links.subList(0, end);
     }

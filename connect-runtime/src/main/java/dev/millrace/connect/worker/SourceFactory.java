@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import static dev.millrace.connect.worker.TaskServices.closeAfter;
 import static dev.millrace.connect.worker.TaskServices.held;
 
+import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorSettings;
@@ -17,7 +18,9 @@ import dev.millrace.connect.task.GroupedPolls;
 import dev.millrace.connect.task.MirrorConversion;
 import dev.millrace.connect.task.MirrorOutbox;
 import dev.millrace.connect.task.MirrorSource;
+import dev.millrace.connect.task.SourceContext;
 import dev.millrace.connect.task.SourceDelivery;
+import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.task.SourceTaskSettings;
 import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.task.TopicEnsurer;
@@ -41,19 +44,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.Metric;
-import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
@@ -103,15 +101,16 @@ record SourceFactory(
                         queued ? RecordClients.withRoomForLetters(producerSettings) : producerSettings,
                         () -> clients.targetAdmin(owner)));
         PluginMetrics ofTask = services.pluginMetrics(thread, held);
-        TopicEnsurer topics =
-                refusingInternal(owner, topicEnsurer(owner, topicList(ofTask, "topics-to-create"), thread, held));
+        var instance = new SourceInstance(metrics, ofTask);
+        Vitals vitals = thread.counters().vitals();
+        TopicEnsurer topics = refusingInternal(owner, topicEnsurer(owner, instance::topicsToCreate, thread, held));
         if (queued) {
             settings = settings.with(
                     new DeadLetterParts(config.groupId(), owner, held(held, clients.targetAdmin(owner)), thread)
                             .sourceQueue(producer, producerSettings, topics));
         }
         Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
-        thread.counters().declareRemaining(remaining(ofTask));
+        thread.counters().declareRemaining(instance::remainingRows);
         if (Mirror.isEnabled(connectorConfig)) {
             MirrorSettings.requireFitting(
                     connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
@@ -120,13 +119,19 @@ record SourceFactory(
             thread.onAbandon(delivery::abandon);
             new ZombieFencing(config, storage, clients, admin).prepare(owner, thread, delivery::prepare);
             var stored = new MirrorOffsets(offsets.all());
+            var source = new MirrorSource(
+                    () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(connectorConfig)),
+                    new SourceContext(taskConfig, stored, null, ofTask),
+                    config.mirrorCluster(clusterId),
+                    instance,
+                    vitals);
             return new WorkerMirrorTask(
                     settings,
                     MirrorSchedule.of(connectorConfig),
                     new MirrorConversion(
                             settings, transformations, converters, RecordClients.requestBytesMax(producerSettings)),
                     new WorkerMirrorTask.Ports(
-                            mirrorSource(taskConfig, owner, stored, ofTask),
+                            source,
                             new MirrorOutbox(
                                     delivery, topics, services.topicsInUse(owner.task()), thread.counters(), stored),
                             mirrorWork(owner, held),
@@ -152,8 +157,8 @@ record SourceFactory(
 
         boolean asked = exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Connector;
         SourceContext context = new SourceContext(taskConfig, reader, asked ? requests : null, ofTask);
-        thread.counters().idleOnlyWhen(caughtUp(ofTask));
-        thread.counters().declareTopics(topicList(ofTask, "topics"));
+        thread.counters().idleOnlyWhen(instance::isCaughtUp);
+        thread.counters().declareTopics(instance::topics);
         WorkerSourceTask workerTask = new WorkerSourceTask(
                 settings,
                 transformations,
@@ -168,8 +173,8 @@ record SourceFactory(
             } else {
                 delivery.prepare();
             }
-            task.initialize(context);
-            task.start(taskConfig);
+            vitals.observe(task);
+            instance.start(task, context, null);
         } catch (RuntimeException e) {
             closeAfter(workerTask, e);
             throw e;
@@ -185,18 +190,6 @@ record SourceFactory(
         Supplier<Round.Workspace> workspaces = () -> new Round.Workspace(
                 held(held, new MirrorTopics(ofTopics, () -> clients.mirrorConsumer(owner))), new ScratchFile(folder));
         return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder));
-    }
-
-    private MirrorSource mirrorSource(
-            Map<String, String> taskConfig, Clients.Owner owner, MirrorOffsets offsets, PluginMetrics ofTask) {
-        Map<String, String> comparing = config.withCluster(taskConfig, clusterId);
-        comparing.put(Mirror.COMPARISON, "true");
-        return new MirrorSource(
-                () -> (SourceTask) plugins.newTask(taskConfig, plugins.connector(owner.config())),
-                own -> new SourceContext(comparing, offsets, null, own),
-                ofTask,
-                caughtUp(ofTask),
-                topicList(ofTask, "topics"));
     }
 
     private int transactionTimeoutMs(Map<String, String> connectorConfig) {
@@ -267,31 +260,5 @@ record SourceFactory(
                 (topic, id) -> storage.statuses().putTopicId(storage.log(), connector, topic, id));
         thread.showWarnings(watch::warnings);
         return watch::check;
-    }
-
-    /** Reads the metric by which a source task can tell whether it has more to read. */
-    private Supplier<Optional<Boolean>> caughtUp(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> flag = gauge(ofTask, "caught-up", Number.class);
-        return () -> flag.get().map(value -> value.intValue() != 0);
-    }
-
-    /** Reads the metric by which a source task can estimate its unread records. */
-    private LongSupplier remaining(PluginMetrics ofTask) {
-        Supplier<Optional<Number>> estimate = gauge(ofTask, "records-remaining", Number.class);
-        return () -> estimate.get().map(Number::longValue).orElse(-1L);
-    }
-
-    private <T> Supplier<Optional<T>> gauge(PluginMetrics ofTask, String metricName, Class<T> type) {
-        MetricName name = ofTask.metricName(metricName, "", new LinkedHashMap<>());
-        return () -> Optional.ofNullable(metrics.metric(name))
-                .map(Metric::metricValue)
-                .filter(type::isInstance)
-                .map(type::cast);
-    }
-
-    /** Reads a metric by which a source task can name its topics, separated by commas, before it has records for them. */
-    private Supplier<List<String>> topicList(PluginMetrics ofTask, String metricName) {
-        Supplier<Optional<String>> topics = gauge(ofTask, metricName, String.class);
-        return () -> topics.get().map(ConnectorDefinition::list).orElse(List.of());
     }
 }

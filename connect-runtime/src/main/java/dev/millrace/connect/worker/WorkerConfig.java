@@ -327,11 +327,9 @@ public final class WorkerConfig {
         return parsed.getString(GROUP_ID);
     }
 
-    /** Returns a mirror's settings, with {@link Mirror#CLUSTER}. */
-    Map<String, String> withCluster(Map<String, String> mirror, String clusterId) {
-        Map<String, String> all = new HashMap<>(mirror);
-        all.put(Mirror.CLUSTER, parsed.getBoolean(Mirror.SLOT_PER_CLUSTER) ? clusterId + "/" + groupId() : "");
-        return all;
+    /** Returns the text by which a mirror's source tells this group of workers from others. */
+    String mirrorCluster(String clusterId) {
+        return parsed.getBoolean(Mirror.SLOT_PER_CLUSTER) ? clusterId + "/" + groupId() : "";
     }
 
     RequestSettings requests() {

@@ -3,6 +3,7 @@ package dev.millrace.connect.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.health.Symptoms.Standstill;
+import dev.millrace.rows.contract.Contact;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,6 +49,18 @@ class VitalsTest {
         assertThat(vitals.standstill(1_000).sinceMs()).isEqualTo(700);
 
         metrics.removeMetric(outage);
+        assertThat(vitals.outage()).isNull();
+    }
+
+    @Test
+    void a_plugin_tells_of_its_outage_through_the_contract_until_it_is_replaced() {
+        var contact = new Contact();
+        vitals.observe((Contact.Owner) () -> contact);
+        contact.onRetry(this, "down");
+        assertThat(vitals.outage()).isEqualTo("down");
+
+        vitals.observe(null);
+
         assertThat(vitals.outage()).isNull();
     }
 }

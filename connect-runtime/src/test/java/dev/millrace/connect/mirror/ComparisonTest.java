@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ class ComparisonTest {
     /** @param read the topics that the source names at its end; null if it fails before */
     private List<String> round(List<String> read, String... rows) {
         var out = new TopicOutput(topic, offsets);
-        var round = new Round(MirrorSignal.READ, new Round.Workspace(topic, scratch), offsets, records, out);
+        var round = new Round(SourceEvent.Read.Kind.WHOLE, new Round.Workspace(topic, scratch), offsets, records, out);
         Stream.of(rows)
                 .map(ComparisonTest::row)
                 .forEach(row -> round.add(new SourceRecord(null, null, "t", null, row.key(), null, row.value()), row));
@@ -175,7 +175,7 @@ class ComparisonTest {
     @Test
     void a_table_to_resend_gets_all_rows_once_and_those_without_a_key_are_deleted_first() {
         round("1=bolt", "nut", "nut");
-        offsets.put(MirrorSignal.STORE.toRecord(List.of(), MirrorOffsets.resendPartition("t"), Map.of("due", true)));
+        offsets.put(new SourceRecord(MirrorOffsets.resendPartition("t"), Map.of("due", true), null, null, null));
 
         assertThat(round("1=bolt", "nut", "nut")).containsExactly("-#1", "-#0", "1=bolt", "nut", "nut");
         assertThat(round("1=bolt", "nut", "nut")).isEmpty();

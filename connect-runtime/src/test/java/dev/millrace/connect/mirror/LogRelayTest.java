@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceEvent.Offset;
+import dev.millrace.rows.contract.SourceEvent.Read;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -24,6 +26,10 @@ class LogRelayTest {
 
     private static final List<String> TOPICS = List.of("t");
     private static final Map<String, String> DONE = Map.of(Mirror.PARTITION, "done");
+    private static final SourceEvent READ = new Read(TOPICS, Read.Kind.WHOLE);
+    private static final SourceEvent COMPARE = new SourceEvent.Compare(TOPICS);
+    private static final SourceEvent COMMIT = new SourceEvent.Commit();
+    private static final SourceEvent CANCEL = new SourceEvent.Cancel();
 
     private final Topic topic = new Topic();
     private final MirrorOffsets offsets = new MirrorOffsets(Map.of());
@@ -67,25 +73,21 @@ class LogRelayTest {
                 out);
     }
 
-    private static SourceRecord change(int key, Object value) {
-        return new SourceRecord(Mirror.LOG, Map.of(), "t", null, key, null, value == null ? null : key + "=" + value);
+    private static SourceEvent change(int key, Object value) {
+        return new SourceEvent.Changes(List.of(new SourceRecord(
+                Mirror.LOG, Map.of(), "t", null, key, null, value == null ? null : key + "=" + value)));
     }
 
-    private static SourceRecord row(int key, Object value) {
-        return new SourceRecord(Map.of(), Map.of(), "t", null, key, null, key + "=" + value);
+    private static SourceEvent row(int key, Object value) {
+        return new SourceEvent.Rows(
+                List.of(new SourceRecord(Map.of(), Map.of(), "t", null, key, null, key + "=" + value)));
     }
 
-    /** Takes records and signals, and returns the output until the relay asks for more. */
-    private String take(Object... batch) {
+    /** Takes events, and returns the output until the relay asks for more. */
+    private String take(SourceEvent... batch) {
         out.sent.clear();
-        Iterator<List<SourceRecord>> polls = List.of(
-                        Stream.of(batch)
-                                .map(each -> each instanceof MirrorSignal signal
-                                        ? signal.toRecord(TOPICS)
-                                        : (SourceRecord) each)
-                                .toList(),
-                        List.<SourceRecord>of())
-                .iterator();
+        Iterator<List<SourceEvent>> polls =
+                List.of(List.of(batch), List.<SourceEvent>of()).iterator();
         while (polls.hasNext()) {
             relay.step(polls::next);
         }
@@ -94,53 +96,43 @@ class LogRelayTest {
 
     @Test
     void a_truncation_is_in_one_group_with_the_rows_after_it() {
-        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("1=a");
+        assertThat(take(READ, row(1, "a"), COMPARE)).isEqualTo("1=a");
 
-        assertThat(take(MirrorSignal.TRUNCATE, change(2, "b"), MirrorSignal.COMMIT))
+        assertThat(take(new SourceEvent.Truncate(TOPICS), change(2, "b"), COMMIT))
                 .isEqualTo("[ -1 2=b ]");
     }
 
     @Test
     void only_a_delivered_row_is_deleted_also_after_a_restart() {
-        take(MirrorSignal.READ, row(1, 1), row(2, 0), row(3, 0), MirrorSignal.COMPARE);
+        take(READ, row(1, 1), row(2, 0), row(3, 0), COMPARE);
         relay = newRelay(true);
 
-        assertThat(take(
-                        change(1, 0),
-                        change(1, null),
-                        change(2, 10),
-                        change(3, 1),
-                        change(3, null),
-                        MirrorSignal.COMMIT))
+        assertThat(take(change(1, 0), change(1, null), change(2, 10), change(3, 1), change(3, null), COMMIT))
                 .isEqualTo("[ -1 3=1 -3 ]");
     }
 
     @Test
     void a_table_that_looks_as_before_its_logged_changes_is_compared() {
-        take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE);
-        take(change(1, "b"), MirrorSignal.COMMIT);
+        take(READ, row(1, "a"), COMPARE);
+        take(change(1, "b"), COMMIT);
 
-        assertThat(take(MirrorSignal.READ, row(1, "a"), MirrorSignal.COMPARE)).isEqualTo("[ 1=a");
-        assertThat(take(change(2, "c"), MirrorSignal.COMMIT)).isEqualTo("2=c ]");
+        assertThat(take(READ, row(1, "a"), COMPARE)).isEqualTo("[ 1=a");
+        assertThat(take(change(2, "c"), COMMIT)).isEqualTo("2=c ]");
     }
 
     @Test
     void progress_counts_only_for_rows_that_are_sent() {
-        take(
-                MirrorSignal.READ,
-                row(1, "a"),
-                MirrorSignal.PROGRESS.toRecord(TOPICS, DONE, Map.of("id", 1)),
-                MirrorSignal.CANCEL);
+        take(READ, row(1, "a"), new SourceEvent.Progress("t", new Offset(DONE, Map.of("id", 1))), CANCEL);
 
         assertThat(take(
                         row(2, "late"),
-                        MirrorSignal.READ,
+                        READ,
                         row(2, "b"),
-                        MirrorSignal.PROGRESS.toRecord(TOPICS, DONE, Map.of("id", 2)),
-                        MirrorSignal.CANCEL))
+                        new SourceEvent.Progress("t", new Offset(DONE, Map.of("id", 2))),
+                        CANCEL))
                 .isEmpty();
         assertThat(offsets.offset(DONE)).containsEntry("id", 1);
-        assertThat(take(MirrorSignal.READ_ON, row(2, "b"), MirrorSignal.COMPARE))
+        assertThat(take(new Read(TOPICS, Read.Kind.RESUMED), row(2, "b"), COMPARE))
                 .isEqualTo("2=b");
     }
 
@@ -151,25 +143,25 @@ class LogRelayTest {
         boolean filters = seed % 2 == 0;
         relay = newRelay(filters);
         Map<Integer, Integer> table = new HashMap<>();
-        Supplier<SourceRecord> changes = () -> {
+        Supplier<SourceEvent> changes = () -> {
             int key = random.nextInt(40);
             return change(key, table.compute(key, (same, old) -> random.nextInt(3) == 0 ? null : random.nextInt(5)));
         };
         for (int day = 0; day < 50; day++) {
             Stream.generate(changes).limit(random.nextInt(40)).forEach(untold -> {});
-            take(MirrorSignal.READ_AMID_CHANGES);
+            take(new Read(TOPICS, Read.Kind.AMID_CHANGES));
             for (int key = 0; key < 40; key++) {
                 Integer read = table.get(key);
                 if (random.nextInt(5) == 0) {
-                    take(changes.get(), MirrorSignal.COMMIT);
+                    take(changes.get(), COMMIT);
                 }
                 if (read != null) {
                     take(row(key, read));
                 }
             }
-            take(MirrorSignal.COMPARE_ASIDE.toRecord(TOPICS, DONE, Map.of("day", day)));
+            take(new SourceEvent.CompareAside(TOPICS, new Offset(DONE, Map.of("day", day))));
             while (!Map.of("day", day).equals(offsets.offset(DONE))) {
-                take(changes.get(), MirrorSignal.COMMIT);
+                take(changes.get(), COMMIT);
                 topic.log.retainAll(topic.lastOfEachKey());
             }
 

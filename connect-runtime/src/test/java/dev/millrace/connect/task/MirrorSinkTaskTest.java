@@ -8,6 +8,7 @@ import dev.millrace.connect.mirror.Blocks;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ class MirrorSinkTaskTest {
     private void start(String unwanted) {
         var committed = consumer.committed(Set.copyOf(PARTITIONS));
         consumer = new RecordingConsumer();
-        sink.onStart = Mirror::requestWholeTransactions;
+        sink.onStart = context -> TableSinkContext.of(context).requestWholeTransactions();
         sink.onPut = this::write;
         var id = new TaskId("copy", 0);
         var errors = new ErrorHandler(id, ErrorPolicy.of(Map.of()), List.of(), clock, counters);
@@ -123,7 +124,7 @@ class MirrorSinkTaskTest {
         sink.records.clear();
         for (SinkRecord record : batch) {
             if (refused.equals(record.value())) {
-                throw Mirror.awaitCorrection(context, record)
+                throw TableSinkContext.of(context).awaitCorrection(record)
                         ? new RetriableException("waits")
                         : new ConnectException("refused");
             }

@@ -7,6 +7,7 @@ import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,7 @@ class WorkerSinkTaskTest {
 
         @BeforeEach
         void hold() {
-            task.onStart = Mirror::requestWholeTransactions;
+            task.onStart = context -> TableSinkContext.of(context).requestWholeTransactions();
             start();
             consumer.rebalance(List.of(LINES_0, LINES_1));
             consumer.updateEndOffsets(Map.of(LINES_0, 1L, LINES_1, 1L));

@@ -3,6 +3,11 @@ package dev.millrace.connect.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableConsumer;
+import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +22,6 @@ import org.apache.kafka.connect.sink.SinkConnector;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.junit.jupiter.api.Test;
 
@@ -26,17 +30,18 @@ class TableCheckTest {
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
 
     /** Describes the topics a and b. */
-    public static final class Describing extends SourceConnector {
+    public static final class Describing extends SourceConnector implements TableSource {
 
-        public List<SourceRecord> describeTables(Map<String, String> settings) {
+        @Override
+        public List<Table> describe(Map<String, String> settings) {
             if (settings.containsKey("fail")) {
                 throw new ConnectException("no answer");
             }
             Schema rows =
                     SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).build();
             return List.of(
-                    new SourceRecord(Map.of(), Map.of(), "a", settings.containsKey("divided") ? 3 : null, rows, null),
-                    new SourceRecord(Map.of(), Map.of("empty", settings.containsKey("empty")), "b", rows, null));
+                    new Table(new SinkRecord("a", settings.containsKey("divided") ? 3 : 0, null, null, rows, null, 0)),
+                    new Table("b", null, rows).withMayBeEmpty(settings.containsKey("empty")));
         }
 
         @Override
@@ -67,17 +72,20 @@ class TableCheckTest {
     }
 
     /** Has a problem with each table. */
-    public static final class Refusing extends SinkConnector {
+    public static final class Refusing extends SinkConnector implements TableConsumer {
 
-        public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
+        @Override
+        public List<Problem> check(Map<String, String> settings, List<Table> tables) {
             if (settings.containsKey("fail")) {
                 throw new ConnectException("no answer");
             }
             return tables.stream()
+                    .map(Table::record)
                     .map(table -> table.topic()
                             + (table.valueSchema().field("id") == null ? " without id" : "")
                             + (table.originalKafkaPartition() > 0 ? " divided" : "")
                             + (table.keySchema() == null ? "" : " with a key"))
+                    .map(line -> Problem.of(Code.TABLE_MISMATCH, line))
                     .toList();
         }
 

@@ -4,6 +4,9 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.Zeros;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Conversion;
@@ -29,7 +32,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  */
 final class InputMismatches {
 
-    private static final String WARNING = "warning: ";
     private static final BigDecimal FRACTION = new BigDecimal("0.5");
 
     /** Their text may be that of any value. */
@@ -56,7 +58,7 @@ final class InputMismatches {
     /** In a table of text alone, text does not tell that a column has other values than numbers. */
     private final boolean hasTypes;
 
-    private final List<String> lines = new ArrayList<>();
+    private final List<Problem> found = new ArrayList<>();
 
     private InputMismatches(SinkRecord table) {
         this.topic = table.topic();
@@ -64,15 +66,14 @@ final class InputMismatches {
                 .anyMatch(field -> field.schema().type() != Schema.Type.STRING);
     }
 
-    /** Returns a line for each problem. */
-    static List<String> of(SinkRecord table, InputType type) {
+    static List<Problem> of(SinkRecord table, InputType type) {
         Schema rows = table.valueSchema();
         if (rows == null || rows.type() != Schema.Type.STRUCT) {
             return List.of();
         }
         var check = new InputMismatches(table);
         check.compare(rows, type, new Place("", type.text(), true));
-        return check.lines;
+        return check.found;
     }
 
     private void compare(Schema schema, InputType type, Place place) {
@@ -154,7 +155,11 @@ final class InputMismatches {
     }
 
     private void add(Place place, boolean refusesEachValue, String problem) {
-        lines.add(Printable.line((refusesEachValue && place.hasValues ? "" : WARNING) + "topic " + topic
-                + (place.path.isEmpty() ? "" : ", field '" + place.path + "'") + ": " + problem));
+        Problem mismatch = Problem.of(
+                        Code.TABLE_MISMATCH,
+                        Printable.line("topic " + topic + (place.path.isEmpty() ? "" : ", field '" + place.path + "'")
+                                + ": " + problem))
+                .about(Term.table(topic));
+        found.add(refusesEachValue && place.hasValues ? mismatch : mismatch.asWarning());
     }
 }

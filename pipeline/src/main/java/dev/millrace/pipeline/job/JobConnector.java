@@ -4,6 +4,10 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.job.AbstractJobTask;
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableConsumer;
+import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.streams.runtime.LastTopology;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +17,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** The connector of a streams job. {@link JobConfig} has its settings. */
-public final class JobConnector extends AbstractJobConnector {
+public final class JobConnector extends AbstractJobConnector implements TableSource, TableConsumer {
 
     static final String VERSION =
             Objects.requireNonNullElse(JobConnector.class.getPackage().getImplementationVersion(), "unknown");
@@ -48,16 +50,20 @@ public final class JobConnector extends AbstractJobConnector {
         return StateSetting.discarding(config, topics);
     }
 
-    /** Tells the worker where tables don't fit the job's records. */
-    public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
+    @Override
+    public List<Problem> check(Map<String, String> settings, List<Table> tables) {
         JobRecords records = StateSetting.records(settings);
-        return tables.stream().flatMap(table -> records.check(table).stream()).toList();
+        return tables.stream()
+                .flatMap(table -> records.check(table.record()).stream())
+                .toList();
     }
 
-    /** Tells the worker the columns of the job's results. */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         return JobConfig.isQuery(settings)
-                ? SqlJob.describe(settings.getOrDefault(SqlJob.PLAN_SETTING, ""))
+                ? SqlJob.describe(settings.getOrDefault(SqlJob.PLAN_SETTING, "")).stream()
+                        .map(Table::new)
+                        .toList()
                 : StateSetting.records(settings).describe();
     }
 

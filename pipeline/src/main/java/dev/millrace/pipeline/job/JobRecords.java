@@ -2,6 +2,8 @@ package dev.millrace.pipeline.job;
 
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.plan.OutputKeys;
@@ -24,7 +26,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,26 +85,21 @@ public record JobRecords(SortedMap<String, InputType> inputs, SortedMap<String, 
         }
     }
 
-    /** Returns a line for each mismatch between a table and the record of its topic. */
-    List<String> check(SinkRecord table) {
+    /** Returns each mismatch between a table and the record of its topic. */
+    List<Problem> check(SinkRecord table) {
         InputType type = inputs.get(table.topic());
         return type == null ? List.of() : InputMismatches.of(table, type);
     }
 
     /** Describes the outputs as a source does its tables. A key is optional if only the rows tell its columns. */
-    List<SourceRecord> describe() {
-        List<SourceRecord> tables = new ArrayList<>();
+    List<Table> describe() {
+        List<Table> tables = new ArrayList<>();
         outputs.forEach((topic, output) -> {
             Schema key = ExactJsonConverter.schemaOf(output.key);
             boolean hasColumns = output.isTable && ConnectTypes.valueType(key) == ValueType.STRUCT;
-            tables.add(new SourceRecord(
-                    Map.of(),
-                    Map.of("empty", !output.isTable),
-                    topic,
-                    ConnectTypes.copy(key, !hasColumns, null),
-                    null,
-                    ExactJsonConverter.schemaOf(output.value),
-                    null));
+            tables.add(new Table(
+                            topic, ConnectTypes.copy(key, !hasColumns, null), ExactJsonConverter.schemaOf(output.value))
+                    .withMayBeEmpty(!output.isTable));
         });
         return tables;
     }

@@ -8,6 +8,7 @@ import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +80,7 @@ record Sight(State state, long backlog) {
     /** Takes the last known lags: a slow sink is often in a long call, and measures none then. */
     private static long backlog(StatusDetails details, @Nullable MirrorFigures mirror) {
         // A comparison is as old as its pause, which the user has chosen.
-        if (mirror != null && mirror.delayMs() != null && !mirror.phases().containsValue("compared")) {
+        if (mirror != null && mirror.delayMs() != null && !mirror.phases().containsValue(Phase.COMPARED.label())) {
             return mirror.delayMs() > DELAY_MS_MAX ? mirror.delayMs() : 0;
         }
         long lag = details.tasks().stream()

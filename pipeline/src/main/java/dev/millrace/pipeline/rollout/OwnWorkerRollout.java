@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Deploys on a held worker of this process. The code stays where it is, and the worker keeps no history. */
 public final class OwnWorkerRollout {
@@ -83,7 +83,7 @@ public final class OwnWorkerRollout {
         return configs.values().stream()
                 .filter(JobConfig::isQuery)
                 .flatMap(config -> SqlJob.describe(Objects.requireNonNull(config.get(SqlJob.PLAN_SETTING))).stream())
-                .map(SourceRecord::topic)
+                .map(SinkRecord::topic)
                 .collect(Collectors.toSet());
     }
 

@@ -1,12 +1,12 @@
 package dev.millrace.pipeline.sql;
 
-import dev.millrace.connect.worker.TableCheck;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.Table;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -28,15 +28,13 @@ public record DescribedTopic(
                 read.topic(), read.columns(), read.changing() || !read.key().isEmpty() ? read.key() : null);
     }
 
-    static DescribedTopic of(TableCheck.Written written) {
-        SinkRecord table = written.record();
+    static DescribedTopic of(SinkRecord table, Set<String> untyped) {
         Schema rows = table.valueSchema();
         Schema keys = table.keySchema();
         List<Column> columns = rows == null || rows.type() != Schema.Type.STRUCT
                 ? List.of()
                 : SqlTypes.columns(rows).stream()
-                        .map(column ->
-                                written.untyped().test(column.name()) ? column.with(Column.Mark.UNTYPED) : column)
+                        .map(column -> untyped.contains(column.name()) ? column.with(Column.Mark.UNTYPED) : column)
                         .toList();
         if (keys == null) {
             return new DescribedTopic(table.topic(), columns, null);

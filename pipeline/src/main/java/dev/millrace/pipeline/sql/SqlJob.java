@@ -18,7 +18,7 @@ import dev.millrace.streams.record.topic.Format;
 import dev.millrace.streams.record.topic.TopicFormat;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the plan in its setting {@value #PLAN}. A plan is data, so the worker needs neither the planner nor a permission to run code. */
@@ -51,23 +51,16 @@ public final class SqlJob implements Job {
     }
 
     /** Describes the results of a plan as a source does its tables. Each has the number of the job's last partition. */
-    public static List<SourceRecord> describe(String plan) {
+    public static List<SinkRecord> describe(String plan) {
         QueryPlan read = PlanJson.read(plan);
         return read.views().stream()
                 .map(view -> descriptionOf(view.result(), read.partitions() - 1))
                 .toList();
     }
 
-    private static SourceRecord descriptionOf(Table result, int partition) {
-        var record = new SourceRecord(
-                Map.of(),
-                Map.of(),
-                result.topic(),
-                partition,
-                SqlTypes.keys(result),
-                null,
-                SqlTypes.rows(result),
-                null);
+    private static SinkRecord descriptionOf(Table result, int partition) {
+        var record =
+                new SinkRecord(result.topic(), partition, SqlTypes.keys(result), null, SqlTypes.rows(result), null, 0);
         if (result.changing() && result.key().isEmpty()) {
             record.headers().addString(Mirror.ROW_ID, result.topic());
         }

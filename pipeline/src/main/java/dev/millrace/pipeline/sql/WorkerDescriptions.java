@@ -25,7 +25,7 @@ public record WorkerDescriptions(WorkerConfig worker, TableCheck tables, Secrets
     public List<DescribedTopic> of(Request request) {
         if (request.topic() == null) {
             return tables.written(request.config()).stream()
-                    .map(DescribedTopic::of)
+                    .map(table -> DescribedTopic.of(table.record(), table.untyped()))
                     .toList();
         }
         Map<String, Object> settings = KnownKeys.forSerdes(secrets.resolve(request.config()));

@@ -61,7 +61,9 @@ class InputMismatchesTest {
     }
 
     private static List<String> check(Class<?> type, Schema rows) {
-        return InputMismatches.of(new SinkRecord("orders", 0, null, null, rows, null, 0), InputType.of(type));
+        return InputMismatches.of(new SinkRecord("orders", 0, null, null, rows, null, 0), InputType.of(type)).stream()
+                .map(problem -> (problem.isWarning() ? "warning: " : "") + problem)
+                .toList();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.answer.StateForecast;
 import dev.millrace.connect.worker.answer.StateForecast.Fate;
+import dev.millrace.rows.contract.Table;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsBuilder;
@@ -143,7 +144,8 @@ class StateSettingTest {
                 new SinkRecord("orders", 0, null, null, rows, null, 0),
                 new SinkRecord("others", 0, null, null, rows, null, 0));
 
-        assertThat(new JobConnector().checkTables(config(Map.of()), tables))
+        assertThat(new JobConnector()
+                        .check(config(Map.of()), tables.stream().map(Table::new).toList()))
                 .singleElement()
                 .asString()
                 .startsWith(

@@ -3,16 +3,12 @@ package dev.millrace.rows.connect;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The words between the worker that runs a mirror and the plugins at both ends. For each comparison, the worker starts a new task of
- * the source, without offsets. That task must return all rows or fail, and name its tables' topics in its metric {@code topics}.
- */
+/** The settings of mirrors, and the names of their stored offsets and headers. */
 public final class Mirror {
 
     /** The setting that makes a source a mirror. */
@@ -24,19 +20,13 @@ public final class Mirror {
     /** The setting by which a mirror that follows does without its database's log. */
     public static final String USES_LOG = "mirror.log";
 
-    /** The setting that the worker adds for the task of a comparison. */
-    public static final String COMPARISON = "mirror.comparison";
-
-    /** The setting that the worker adds with the ids of its cluster and group, unless {@link #SLOT_PER_CLUSTER} is off. */
-    public static final String CLUSTER = "mirror.cluster";
-
     /** The worker's setting for whether the name of a replication slot depends on the cluster. */
     public static final String SLOT_PER_CLUSTER = "mirror.slot.per.cluster";
 
-    /** The key of the source partitions whose offsets outlast a comparison. A task stores one by a record without a topic. */
+    /** The key of the source partitions whose offsets outlast a comparison. */
     public static final String PARTITION = "__mirror";
 
-    /** The source partition of the changes from a log. See {@link MirrorSignal}. */
+    /** The source partition of the changes from a log. */
     public static final Map<String, String> LOG = Map.of(PARTITION, "#log");
 
     /** With a topic, names the source partition without whose offset a task that follows a log reads that table again. */
@@ -77,15 +67,15 @@ public final class Mirror {
     /**
      * Returns whether a task reads for a comparison.
      *
-     * @throws ConnectException on a worker that would run a mirror as a plain source
+     * @param cluster null if the worker compares no rows
+     * @throws ConnectException if such a worker would run a mirror as a plain source
      */
-    public static boolean compares(Map<String, String> taskSettings) {
-        boolean compares = taskSettings.containsKey(COMPARISON);
-        if (!compares && isEnabled(taskSettings)) {
+    public static boolean compares(Map<String, String> settings, @Nullable String cluster) {
+        if (cluster == null && isEnabled(settings)) {
             throw new ConnectException(
                     ENABLE + " needs a worker of Millrace, which compares the rows; run the source there");
         }
-        return compares;
+        return cluster != null;
     }
 
     public static Map<String, String> tablePartition(String topic) {
@@ -105,37 +95,6 @@ public final class Mirror {
 
     public static boolean isEnabled(Map<String, ?> settings) {
         return String.valueOf(settings.get(ENABLE)).strip().equalsIgnoreCase("true");
-    }
-
-    /**
-     * Asks a sink's worker for batches that consist of whole transactions of their mirrors' sources. Returns a view of the topics that
-     * have had such changes, for the task's thread. It stays empty on Kafka Connect.
-     */
-    public static Set<?> requestWholeTransactions(SinkTaskContext context) {
-        try {
-            return (Set<?>)
-                    context.getClass().getMethod("requestWholeTransactions").invoke(context);
-        } catch (NoSuchMethodException e) {
-            return Set.of();
-        } catch (ReflectiveOperationException e) {
-            throw new ConnectException("whole transactions can't be requested from the worker: " + e, e);
-        }
-    }
-
-    /**
-     * Tells the worker of a row that the target refuses, in a sink that has requested whole transactions. After true, the task throws a
-     * RetriableException. Once a later record supersedes the row, the worker closes and opens the partitions, and goes on without it.
-     */
-    public static boolean awaitCorrection(SinkTaskContext context, SinkRecord refused) {
-        try {
-            return (Boolean) context.getClass()
-                    .getMethod("awaitCorrection", SinkRecord.class)
-                    .invoke(context, refused);
-        } catch (NoSuchMethodException e) {
-            return false;
-        } catch (ReflectiveOperationException e) {
-            throw new ConnectException("a refused row can't be reported to the worker: " + e, e);
-        }
     }
 
     public static boolean hasRowId(ConnectRecord<?> record) {

@@ -36,9 +36,6 @@ public record TableDescription(Schema columns, List<String> key) {
 
     public static final String HEADER = "__table.definition";
 
-    /** In the source offset of a described table, lists the fields whose types no value has shown. */
-    public static final String UNTYPED = "untyped";
-
     /** Also keeps header converters from reading the text as a value of another type. */
     private static final String KEY = "key";
 

@@ -13,6 +13,7 @@ import dev.millrace.connect.worker.TableCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
+import dev.millrace.rows.contract.Table;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class DryRun implements AutoCloseable {
     }
 
     /** See {@link TableCheck#describe}. */
-    public List<SourceRecord> describe(Map<String, String> raw) {
+    public List<Table> describe(Map<String, String> raw) {
         return tables.describe(raw);
     }
 

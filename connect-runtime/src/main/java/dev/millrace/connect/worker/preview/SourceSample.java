@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 
 /**
  * Polls the first records of a source, on a thread of its own, since a connector may block.
@@ -115,13 +115,13 @@ final class SourceSample {
     private void run(Predicate<SourceRecord> wanted) {
         var source = new DetachedSource(plugins, plugin);
         try {
-            List<SourceTask> tasks = source.start(config, done::completeExceptionally, () -> !done.isDone());
+            List<SourceInstance> tasks = source.start(config, done::completeExceptionally, () -> !done.isDone());
             started = !tasks.isEmpty();
             long lastRecordNs = 0;
             for (int i = 0; !done.isDone() && records.size() < count; i = (i + 1) % tasks.size()) {
-                List<SourceRecord> polled = tasks.get(i).poll();
+                List<SourceRecord> polled = tasks.get(i).readRows();
                 topics = source.topics();
-                if (polled != null && !polled.isEmpty()) {
+                if (!polled.isEmpty()) {
                     polled.stream().filter(wanted).forEach(records::add);
                     lastRecordNs = System.nanoTime();
                 } else if (finite && source.isCaughtUp()) {

@@ -118,7 +118,8 @@ final class ActivityTracker {
         }
         if (thread instanceof TaskThread task) {
             return mirror.ofTask(
-                    task.vitals().mirror(),
+                    task.vitals().logStatus(),
+                    task.vitals().comparedAtMs(),
                     task.counters()::declaredTopics,
                     task.isResting() || trouble != null,
                     nowMs);

@@ -118,6 +118,7 @@ public final class ConnectorThread extends PluginThread {
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             Connector connector = plugin.newInstance(Connector.class);
             var metrics = new HealthMetrics(host.metrics(plan.name(), held), vitals());
+            vitals().observe(connector);
             connector.initialize(
                     connector instanceof SourceConnector
                             ? new Source(host.offsets(plan, held), metrics)

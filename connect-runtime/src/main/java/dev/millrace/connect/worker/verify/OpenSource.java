@@ -4,6 +4,7 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.RecordStages;
+import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.connect.connector.Connector;
@@ -24,7 +24,6 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all rows of a source again, beside its tasks. It writes no record or offset. One thread. */
@@ -109,12 +108,12 @@ public final class OpenSource {
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader());
                 Transformations<SourceRecord> chain = plugins.transformations(config);
                 var source = new DetachedSource(plugins, plugin)) {
-            List<SourceTask> tasks = source.start(config, error -> raised = error, () -> goOn(reader));
+            List<SourceInstance> tasks = source.start(config, error -> raised = error, () -> goOn(reader));
             for (boolean hasEnded = false; !hasEnded && goOn(reader); ) {
                 // Asked first, so that the poll still shows the last rows or the failure.
                 hasEnded = source.isCaughtUp();
-                for (SourceTask task : tasks) {
-                    List<SourceRecord> rows = Objects.requireNonNullElse(task.poll(), List.of());
+                for (SourceInstance task : tasks) {
+                    List<SourceRecord> rows = task.readRows();
                     rows.forEach(row -> pass(row, chain, reader));
                     if (!rows.isEmpty()) {
                         hasEnded = false;
@@ -142,7 +141,7 @@ public final class OpenSource {
     private void pass(SourceRecord read, Transformations<SourceRecord> chain, Reader reader) {
         SourceRecord row;
         try {
-            row = read.topic() == null ? null : chain.apply(read);
+            row = chain.apply(read);
         } catch (DataException e) {
             reader.onBadRow(read.topic(), e);
             return;

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -50,7 +51,7 @@ class GeneratedSchemaTest {
         }
     }
 
-    private static List<Schema.Type> types(SourceRecord record) {
+    private static List<Schema.Type> types(ConnectRecord<?> record) {
         return record.valueSchema().fields().stream()
                 .map(field -> field.schema().type())
                 .toList();
@@ -267,7 +268,7 @@ class GeneratedSchemaTest {
                     "true",
                     "schema.generation.exact",
                     "true");
-            assertThat(types(new CsvSourceConnector().describeTables(all).get(0)))
+            assertThat(types(new CsvSourceConnector().describe(all).get(0).record()))
                     .startsWith(Schema.Type.INT64);
             Files.writeString(file, "007,x\n", StandardOpenOption.APPEND);
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv;
 
+import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,9 @@ final class Run implements AutoCloseable {
     Run(CsvSourceTask task, StoredOffsets offsets, Map<String, String> settings) {
         this.task = task;
         task.initialize(offsets);
+        if (Mirror.isEnabled(settings)) {
+            task.initializeMirror("");
+        }
         task.start(settings);
     }
 

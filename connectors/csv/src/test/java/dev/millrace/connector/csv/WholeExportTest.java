@@ -28,15 +28,16 @@ class WholeExportTest {
     }
 
     private Run start() {
-        return new Run(
-                offsets, settings("input.path", folder.toString(), Mirror.ENABLE, "true", Mirror.COMPARISON, "true"));
+        return new Run(offsets, settings("input.path", folder.toString(), Mirror.ENABLE, "true"));
     }
 
     @BeforeEach
     void readWholeExport() throws IOException {
         export("id,name\n1,bolt\n");
         try (Run run = start()) {
-            run.drain().stream().filter(record -> record.topic() == null).forEach(offsets::commit);
+            run.drain().stream()
+                    .filter(record -> record.sourcePartition().containsKey(Mirror.PARTITION))
+                    .forEach(offsets::commit);
         }
     }
 

@@ -4,6 +4,8 @@ import dev.millrace.connector.datagen.source.DatagenSettings;
 import dev.millrace.connector.datagen.source.DatagenSourceConfig;
 import dev.millrace.connector.datagen.source.Shard;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,11 +15,10 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Generates records from a description. A record depends on the seed and its number, so a task resumes exactly. */
-public final class DatagenSourceConnector extends SourceConnector {
+public final class DatagenSourceConnector extends SourceConnector implements TableSource {
 
     static final String VERSION =
             Objects.requireNonNullElse(DatagenSourceConnector.class.getPackage().getImplementationVersion(), "dev");
@@ -54,8 +55,8 @@ public final class DatagenSourceConnector extends SourceConnector {
         return Objects.requireNonNull(config, "the connector is not started").taskSettings(maxTasks);
     }
 
-    /** Tells Millrace's worker the topic and schemas of the records before it starts a task. */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         return List.of(new DatagenSourceConfig(settings).describe());
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -90,9 +91,10 @@ class ElasticsearchSourceTest {
         TestIndex index = index(TestIndex.newName("orders"), 2, NUMBER);
         SourceWorker worker = worker(index.name, "table.definition.header", "true");
 
-        SourceRecord described = new ElasticsearchSourceConnector()
-                .describeTables(worker.configs())
-                .get(0);
+        SinkRecord described = new ElasticsearchSourceConnector()
+                .describe(worker.configs())
+                .get(0)
+                .record();
         List<SourceRecord> records = worker.start(2).readAll();
 
         assertThat(described.valueSchema().field("n").schema()).isEqualTo(Schema.OPTIONAL_INT64_SCHEMA);

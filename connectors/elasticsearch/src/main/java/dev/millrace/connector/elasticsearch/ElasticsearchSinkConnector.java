@@ -7,7 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
 import dev.millrace.connector.elasticsearch.sink.verify.IndexTarget;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.verify.SinkTarget;
-import dev.millrace.rows.connect.verify.VerifiableSink;
+import dev.millrace.rows.contract.TableSink;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as documents of Elasticsearch indexes or data streams. */
-public class ElasticsearchSinkConnector extends SinkConnector implements VerifiableSink {
+public class ElasticsearchSinkConnector extends SinkConnector implements TableSink {
 
     static final String VERSION = Objects.requireNonNullElse(
             ElasticsearchSinkConnector.class.getPackage().getImplementationVersion(), "dev");
@@ -87,7 +87,7 @@ public class ElasticsearchSinkConnector extends SinkConnector implements Verifia
         return new IndexTarget(new ElasticsearchSinkConfig(translation.apply(settings)));
     }
 
-    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    @Override
     public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         return new ChangeMaker(new ElasticsearchSinkConfig(translation.apply(settings)).documentRules())::identity;
     }

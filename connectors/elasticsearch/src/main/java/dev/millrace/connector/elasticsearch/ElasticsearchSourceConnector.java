@@ -8,10 +8,10 @@ import dev.millrace.connector.elasticsearch.source.IndexMonitor;
 import dev.millrace.connector.elasticsearch.source.SourceSettings;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
-import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.SettingException;
-import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.verify.RereadableSource;
+import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ConnectorTransactionBoundaries;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.util.ConnectorUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Reads documents of Elasticsearch as records. Each shard of an index is a source partition. Tasks are started again when there are
  * new indexes.
  */
-public final class ElasticsearchSourceConnector extends SourceConnector implements RereadableSource {
+public final class ElasticsearchSourceConnector extends SourceConnector implements TableSource, Contact.Owner {
 
     static final String VERSION = ElasticsearchSinkConnector.VERSION;
 
@@ -43,7 +42,7 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
     private record Running(Map<String, String> settings, Rest rest, IndexMonitor monitor) {}
 
     private @Nullable Running running;
-    private @Nullable Contact contact;
+    private final Contact contact = new Contact();
 
     @Override
     public String version() {
@@ -66,8 +65,8 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
         return SettingException.validate(SourceSettings.DEFINITION, settings, ElasticsearchSourceConfig::new);
     }
 
-    /** Returns the topics and schemas of the records. Millrace's worker finds this method by its name. */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         return IndexDescriptions.of(new ElasticsearchSourceConfig(settings));
     }
 
@@ -80,9 +79,6 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
         Rest rest = new Rest(config.connection());
-        if (contact == null) { // A resume starts the connector again, with the same metrics.
-            contact = Contact.shownIn(() -> context().pluginMetrics());
-        }
         IndexMonitor monitor = new IndexMonitor(
                 config.connector() + "-indexes",
                 new IndexLookup(rest, config.indexes()),
@@ -153,10 +149,11 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
 
     @Override
     public Optional<Map<String, String>> settingsToReread(Map<String, String> settings) {
-        Map<String, String> reading = new HashMap<>(settings);
-        if (Mirror.isEnabled(settings)) {
-            reading.put(Mirror.COMPARISON, "true");
-        }
-        return Optional.of(reading);
+        return Optional.of(settings);
+    }
+
+    @Override
+    public Contact contact() {
+        return contact;
     }
 }

@@ -11,18 +11,15 @@ import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
-import dev.millrace.connector.support.Contact;
-import dev.millrace.connector.support.Gauges;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.TransactionContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Returns the documents of its shards. {@link #poll} returns null when all documents that the last searches found have been
- * returned, and an empty list while there may be more.
+ * Returns the documents of its shards. {@link #read} returns no event when all documents that the last searches found have been
+ * returned, and an empty batch of rows while there may be more.
  */
-public final class ElasticsearchSourceTask extends SourceTask {
+public final class ElasticsearchSourceTask extends TableSourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchSourceTask.class);
 
@@ -44,7 +41,8 @@ public final class ElasticsearchSourceTask extends SourceTask {
     private record Running(
             Rest rest, ReadingThread reading, @Nullable TransactionContext transactions) {}
 
-    private @Nullable Running running;
+    private volatile @Nullable Running running;
+    private volatile List<String> topics = List.of();
 
     @Override
     public String version() {
@@ -55,7 +53,7 @@ public final class ElasticsearchSourceTask extends SourceTask {
     @Override
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
-        boolean compares = Mirror.compares(settings);
+        boolean compares = Mirror.compares(settings, mirrorCluster());
         List<Shard> shards = compares ? presentShards(config) : config.shards();
         Rest rest = new Rest(config.connection());
         Warnings warnings = new Warnings();
@@ -63,15 +61,9 @@ public final class ElasticsearchSourceTask extends SourceTask {
                 .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
         ReadingThread reading = new ReadingThread(
-                config.connector() + "-read",
-                readers,
-                config.connection().retries(),
-                warnings,
-                Contact.shownIn(() -> context.pluginMetrics()));
+                config.connector() + "-read", readers, config.connection().retries(), warnings, contact());
         running = new Running(rest, reading, context.transactionContext());
-        registerMetrics(
-                reading,
-                compares ? shards.stream().map(config::topic).distinct().collect(Collectors.joining(",")) : "");
+        topics = compares ? shards.stream().map(config::topic).distinct().toList() : List.of();
         reading.start();
     }
 
@@ -87,10 +79,14 @@ public final class ElasticsearchSourceTask extends SourceTask {
         }
     }
 
-    private void registerMetrics(ReadingThread reading, String topics) {
-        Gauges gauges = Gauges.of(() -> context.pluginMetrics());
-        gauges.add("caught-up", "1 when all shards are read to their end, else 0.", () -> reading.isCaughtUp() ? 1 : 0);
-        gauges.add("topics", "The topics of a mirror, with commas.", () -> topics);
+    @Override
+    public boolean isCaughtUp() {
+        return running != null && running.reading().isCaughtUp();
+    }
+
+    @Override
+    public List<String> topics() {
+        return topics;
     }
 
     private ShardReader reader(Shard shard, ElasticsearchSourceConfig config, Rest rest, Warnings warnings) {
@@ -121,17 +117,17 @@ public final class ElasticsearchSourceTask extends SourceTask {
     }
 
     @Override
-    public @Nullable List<SourceRecord> poll() throws InterruptedException {
+    public List<SourceEvent> read() throws InterruptedException {
         Running task = Objects.requireNonNull(running, "the task is not started");
         Page page = task.reading().poll(POLL_MS);
         if (page == null) {
-            return task.reading().isCaughtUp() ? null : List.of();
+            return task.reading().isCaughtUp() ? List.of() : List.of(new SourceEvent.Rows(List.of()));
         }
         TransactionContext transactions = task.transactions();
         if (transactions != null && page.endsTransaction()) {
             transactions.commitTransaction(page.records().get(page.records().size() - 1));
         }
-        return page.records();
+        return List.of(new SourceEvent.Rows(page.records()));
     }
 
     @Override

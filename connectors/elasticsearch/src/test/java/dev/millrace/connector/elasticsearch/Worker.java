@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -27,7 +25,6 @@ public final class Worker implements SinkTaskContext {
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
     private final boolean tolerant;
-    private volatile Metrics metrics;
 
     private Worker(boolean tolerant) {
         this.tolerant = tolerant;
@@ -115,16 +112,6 @@ public final class Worker implements SinkTaskContext {
 
     @Override
     public PluginMetrics pluginMetrics() {
-        metrics = new Metrics();
-        return new PluginMetricsImpl(metrics, Map.of());
-    }
-
-    /** Returns the error that the last task retries; empty without one. */
-    String outage() {
-        return metrics.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("outage"))
-                .map(metric -> (String) metric.metricValue())
-                .findFirst()
-                .orElseThrow();
+        return null;
     }
 }

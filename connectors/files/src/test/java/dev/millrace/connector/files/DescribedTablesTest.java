@@ -6,6 +6,7 @@ import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.csv.CsvSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,10 +32,11 @@ class DescribedTablesTest {
         worker.write(format.sink.get(), folder.resolve(place), List.of(rows));
     }
 
-    private List<SourceRecord> describe(Format format, Object... settings) {
+    private List<SinkRecord> describe(Format format, Object... settings) {
         Map<String, String> all = worker.settings(settings);
         all.put("input.path", folder.toString());
-        return ((FileSourceConnector) format.source.get()).describeTables(all);
+        return ((FileSourceConnector) format.source.get())
+                .describe(all).stream().map(Table::record).toList();
     }
 
     @ParameterizedTest

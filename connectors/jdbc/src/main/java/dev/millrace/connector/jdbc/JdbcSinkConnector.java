@@ -7,7 +7,10 @@ import dev.millrace.connector.jdbc.sink.SinkSettings;
 import dev.millrace.connector.jdbc.sink.TargetCheck;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.verify.SinkTarget;
-import dev.millrace.rows.connect.verify.VerifiableSink;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableConsumer;
+import dev.millrace.rows.contract.TableSink;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as rows of a database's tables. */
-public class JdbcSinkConnector extends SinkConnector implements VerifiableSink {
+public class JdbcSinkConnector extends SinkConnector implements TableSink, TableConsumer {
 
     static final String VERSION =
             Objects.requireNonNullElse(JdbcSinkConnector.class.getPackage().getImplementationVersion(), "dev");
@@ -87,13 +90,13 @@ public class JdbcSinkConnector extends SinkConnector implements VerifiableSink {
         return true;
     }
 
-    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    @Override
     public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         return new JdbcSinkConfig(translation.apply(settings)).rowIdentity();
     }
 
-    /** Tells Millrace which of the described tables don't fit their targets, before the first row. */
-    public List<String> checkTables(Map<String, String> settings, List<SinkRecord> tables) {
+    @Override
+    public List<Problem> check(Map<String, String> settings, List<Table> tables) {
         return TargetCheck.mismatches(translation.apply(settings), tables);
     }
 

@@ -10,21 +10,19 @@ import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.verify.RereadableSource;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of tables or of a query as records. The tasks find their tables themselves, so a new one restarts none. */
-public class JdbcSourceConnector extends SourceConnector implements RereadableSource {
+public class JdbcSourceConnector extends SourceConnector implements TableSource {
 
     private final Translation translation;
     private Map<String, String> properties = Map.of();
@@ -84,9 +82,9 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
     @Override
     public void stop() {}
 
-    /** Tells Millrace's worker that a key names a row, so that it replays no outdated dead letter. */
-    public Function<SourceRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
-        return SourceRecord::key;
+    @Override
+    public boolean keysIdentifyRows() {
+        return true;
     }
 
     /** A mirror's task would take or drop the slot, and a cursor hides the rows that lack its value. */
@@ -100,15 +98,16 @@ public class JdbcSourceConnector extends SourceConnector implements RereadableSo
         RowSecurity.checkAll(new SourceConfig(translation.apply(settings)), offsets);
     }
 
-    /** Lets Millrace's worker remove what the database keeps for a mirror that is deleted. Returns what it has dropped or kept. */
-    public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
-        var config = new SourceConfig(translation.apply(settings));
+    @Override
+    public List<String> release(
+            Map<String, String> settings, String cluster, Map<Map<String, ?>, Map<String, ?>> offsets) {
+        var config = new SourceConfig(translation.apply(settings), cluster);
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());
         return config.wantsLog() || !position.isEmpty() ? ChangeLogs.release(config, position) : List.of();
     }
 
-    /** Tells Millrace's worker the topics and schemas of the records before it starts a task. */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         return TableDescriptions.of(translation.apply(settings));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
+import dev.millrace.rows.contract.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,10 +195,11 @@ abstract class AutoModeSuite extends SourceFixture {
     @Test
     void describes_each_table_as_its_records_are() {
         sql("create table stock (shelf int, bin int, primary key (bin, shelf))", "insert into stock values (1, 2)");
-        Function<SourceRecord, List<?>> form =
+        Function<ConnectRecord<?>, List<?>> form =
                 record -> Arrays.asList(record.topic(), record.keySchema(), record.valueSchema(), record.headers());
 
-        List<SourceRecord> described = new JdbcSourceConnector().describeTables(source.settings);
+        List<SinkRecord> described = new JdbcSourceConnector()
+                .describe(source.settings).stream().map(Table::record).toList();
 
         assertThat(described).hasSize(4).allMatch(table -> table.key() == null && table.value() == null);
         assertThat(described)
@@ -208,8 +211,8 @@ abstract class AutoModeSuite extends SourceFixture {
     void a_description_tells_whether_its_table_is_empty() {
         sql("delete from events");
 
-        assertThat(new JdbcSourceConnector().describeTables(source.settings))
-                .filteredOn(table -> table.sourceOffset().containsKey("empty"))
+        assertThat(new JdbcSourceConnector().describe(source.settings))
+                .filteredOn(Table::mayBeEmpty)
                 .extracting(table -> table.topic().toLowerCase(Locale.ROOT))
                 .containsExactly("events");
     }

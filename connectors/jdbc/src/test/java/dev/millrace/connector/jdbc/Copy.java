@@ -4,6 +4,7 @@ import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.Sink;
 import dev.millrace.rows.connect.KeyColumn;
+import dev.millrace.rows.contract.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -163,13 +164,23 @@ final class Copy implements AutoCloseable {
     /** Returns the sink's verdict on the tables that were read. */
     List<String> check() {
         return new JdbcSinkConnector()
-                .checkTables(
-                        sink,
-                        topics.values().stream()
-                                .map(records -> records.get(0))
-                                .map(first -> first.newRecord(
-                                        first.topic(), 0, first.keySchema(), null, first.valueSchema(), null, null))
-                                .toList());
+                        .check(
+                                sink,
+                                topics.values().stream()
+                                        .map(records -> records.get(0))
+                                        .map(first -> first.newRecord(
+                                                first.topic(),
+                                                0,
+                                                first.keySchema(),
+                                                null,
+                                                first.valueSchema(),
+                                                null,
+                                                null))
+                                        .map(Table::new)
+                                        .toList())
+                        .stream()
+                        .map(problem -> (problem.isWarning() ? "warning: " : "") + problem)
+                        .toList();
     }
 
     @Override

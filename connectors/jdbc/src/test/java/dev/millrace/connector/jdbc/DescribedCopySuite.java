@@ -109,7 +109,7 @@ abstract class DescribedCopySuite {
     @Test
     void a_mirror_that_follows_has_no_warning_of_what_it_leaves_out() {
         source(SHOP);
-        copy.source.set("mirror.enable=true", "mirror.comparison=true", "mirror.log=false");
+        copy.source.set("mirror.enable=true", "mirror.log=false");
 
         assertThat(copy.read().warnings.lines()).isEmpty();
     }

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,16 +1,17 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or a signal. */
+/** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or an event's name. */
 abstract class LogFixture extends SourceFixture {
 
-    private static final Set<String> ROUTINE = Set.of("FOLLOW", "STORE", "COMMIT", "PROGRESS", "CAUGHT_UP");
+    private static final Set<String> ROUTINE = Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CAUGHT_UP");
 
     LogFixture(TestDatabase kind) {
         super(kind);
@@ -25,13 +26,22 @@ abstract class LogFixture extends SourceFixture {
                 "poll.interval.ms=-1",
                 "timestamp.granularity=exact_local",
                 "table.description=true",
-                "mirror.enable=true",
-                "mirror.comparison=true");
+                "mirror.enable=true");
     }
 
     static String word(SourceRecord record) {
-        if (record.topic() == null) {
-            return MirrorSignal.of(record).name();
+        if (record.value() instanceof SourceEvent.Read read) {
+            return switch (read.kind()) {
+                case WHOLE -> "READ";
+                case AMID_CHANGES -> "READ_AMID_CHANGES";
+                case RESUMED -> "READ_ON";
+            };
+        }
+        if (record.value() instanceof SourceEvent event) {
+            return event.getClass()
+                    .getSimpleName()
+                    .replaceAll("(?<=.)(?=[A-Z])", "_")
+                    .toUpperCase(Locale.ROOT);
         }
         return record.value() == null ? "-" + record.key() : record.key() + "=" + TestSource.field(record, "v");
     }

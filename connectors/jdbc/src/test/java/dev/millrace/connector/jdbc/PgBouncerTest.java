@@ -135,13 +135,7 @@ class PgBouncerTest {
                 .useHandle(shop ->
                         shop.execute("CREATE TABLE t (id int PRIMARY KEY, v text); INSERT INTO t VALUES (1, 'a')"));
         return new TestSource(
-                url,
-                "name=shop",
-                "mode=auto",
-                "pk.mode=auto",
-                "poll.interval.ms=-1",
-                "mirror.enable=true",
-                "mirror.comparison=true");
+                url, "name=shop", "mode=auto", "pk.mode=auto", "poll.interval.ms=-1", "mirror.enable=true");
     }
 
     private static String awaitUrl(int port) {

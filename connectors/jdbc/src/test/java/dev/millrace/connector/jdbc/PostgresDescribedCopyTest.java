@@ -131,8 +131,9 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
                 create view v as select 'new'::stage a, '{}'::stages b, '1'::jsonb c, 'x'::char(2) d, point(1, 2) e""");
 
         assertThat(new JdbcSourceConnector()
-                        .describeTables(copy.source.set(selection, "topic.prefix=p").settings)
+                        .describe(copy.source.set(selection, "topic.prefix=p").settings)
                         .get(0)
+                        .record()
                         .valueSchema()
                         .fields())
                 .map(DefinedTable::typeName)

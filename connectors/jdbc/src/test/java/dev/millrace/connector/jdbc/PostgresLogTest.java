@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -103,7 +103,7 @@ class PostgresLogTest extends LogFixture {
                                 .mapToObj(id -> id + "\n")
                                 .collect(Collectors.joining())));
         List<SourceRecord> records = until("2=null");
-        assertThat(records).last().extracting(MirrorSignal::of).isNotEqualTo(MirrorSignal.COMMIT);
+        assertThat(records).last().extracting(LogFixture::word).isNotEqualTo("COMMIT");
         records.addAll(run());
 
         assertThat(TestSource.ids(changes(records)))
@@ -254,7 +254,7 @@ class PostgresLogTest extends LogFixture {
 
         assertThat(records)
                 .filteredOn(record -> word(record).equals("COMPARE_ASIDE"))
-                .flatMap(MirrorSignal::topics)
+                .flatMap(record -> ((SourceEvent.CompareAside) record.value()).topics())
                 .hasSize(2)
                 .doesNotHaveDuplicates();
     }
@@ -506,7 +506,7 @@ class PostgresLogTest extends LogFixture {
                             "string_agg(slot_name, ',') from pg_replication_slots where database = current_database()"))
                     .isEqualTo(first.offsets.get(Mirror.LOG).get("slot"));
         }
-        new JdbcSourceConnector().releaseSource(first.settings, first.offsets);
+        new JdbcSourceConnector().release(first.settings, first.cluster, first.offsets);
 
         assertThat(
                         value(
@@ -527,7 +527,7 @@ class PostgresLogTest extends LogFixture {
 
     @Test
     void on_kafka_connect_changes_arrive_and_a_truncation_stops_the_task() {
-        source.settings.remove(Mirror.COMPARISON);
+        source.cluster = null;
         source.set("exactly.once.support=required").start();
         List<SourceRecord> records = until("1=a");
         sql("update t set id = 2");
@@ -612,24 +612,24 @@ class PostgresLogTest extends LogFixture {
     }
 
     /** Stops the mirror, and continues with a new one of the same name. Returns the former. */
-    private TestSource switchToNamesake(String... settings) {
+    private TestSource switchToNamesake(String cluster, String... settings) {
         stop();
         TestSource former = source;
         source = new TestSource(url);
         source.settings.putAll(former.settings);
-        source.set(settings);
+        source.set(settings).cluster = cluster;
         return former;
     }
 
     private static List<String> release(TestSource mirror) {
-        return new JdbcSourceConnector().releaseSource(mirror.settings, mirror.offsets);
+        return new JdbcSourceConnector().release(mirror.settings, mirror.cluster, mirror.offsets);
     }
 
     @Test
     void a_deployment_warns_of_the_slot_of_a_run_and_keeps_its_own_when_that_is_released() {
         run();
         String ofRun = slot();
-        TestSource local = switchToNamesake("mirror.cluster=b");
+        TestSource local = switchToNamesake("b");
         run();
         stop();
         assertThat(warnings.lines()).anyMatch(line -> line.contains("pg_drop_replication_slot('" + ofRun));
@@ -644,7 +644,7 @@ class PostgresLogTest extends LogFixture {
     @Test
     void a_run_in_a_new_folder_leaves_no_slot_behind() {
         run();
-        switchToNamesake();
+        switchToNamesake(source.cluster);
         run();
 
         assertThat(slots()).containsExactly(slot());
@@ -653,13 +653,13 @@ class PostgresLogTest extends LogFixture {
     @Test
     void a_stored_slot_that_both_name_goes_on_for_the_deployment_that_has_read_it_last() {
         run();
-        TestSource local = switchToNamesake();
+        TestSource local = switchToNamesake(source.cluster);
         run();
         stop();
 
         assertThat(release(local)).noneMatch(line -> line.startsWith("dropped"));
         sql("delete from t");
-        source.set("mirror.cluster=b");
+        source.cluster = "b";
         assertThat(words(run())).isEqualTo("-1");
     }
 
@@ -674,7 +674,7 @@ class PostgresLogTest extends LogFixture {
         run();
         String common = slot();
         String etl = newRole("etl", "replication");
-        switchToNamesake("mirror.cluster=b", "connection.url=" + urlOf(etl));
+        switchToNamesake("b", "connection.url=" + urlOf(etl));
         sql(rights.replace("ROLE", etl).replace("PUB", common).replace("DB", value("current_database()")));
         sql("select pg_drop_replication_slot('" + common + "')");
 

@@ -12,6 +12,7 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.type.LogicalType;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -300,7 +301,7 @@ abstract class QueryResultsSuite {
         Map<String, String> settings = settings();
         settings.put("connection.validate", "true");
 
-        assertThat(new JdbcSinkConnector().checkTables(settings, List.of(table)))
+        assertThat(new JdbcSinkConnector().check(settings, List.of(new Table(table))))
                 .singleElement()
                 .asString()
                 .contains("several partitions");

@@ -3,6 +3,9 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import dev.millrace.testing.Patience;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,12 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.metrics.Metrics;
+import java.util.stream.Stream;
 import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
@@ -30,8 +31,11 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
 
     final Map<String, String> settings = new HashMap<>();
     final Map<Map<String, ?>, Map<String, ?>> offsets = new ConcurrentHashMap<>();
-    private Metrics metrics;
-    private SourceTask task;
+
+    /** That of a worker that compares rows; null for Kafka Connect. */
+    String cluster = "";
+
+    private TableSourceTask task;
 
     /** Takes settings as NAME=VALUE. */
     TestSource(String url, String... more) {
@@ -54,21 +58,43 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     /** Starts a task at the stored offsets. Records that the last one has read ahead are lost. */
     TestSource start() {
         close();
-        metrics = new Metrics();
+
         task = new JdbcSourceTask();
         task.initialize(this);
+        if (cluster != null && Mirror.isEnabled(settings)) {
+            task.initializeMirror(cluster);
+        }
         task.start(settings);
         return this;
     }
 
     List<SourceRecord> poll() {
         try {
-            List<SourceRecord> records = Objects.requireNonNullElse(task.poll(), List.of());
+            List<SourceRecord> records = cluster == null
+                    ? Objects.requireNonNullElse(task.poll(), List.of())
+                    : task.read().stream().flatMap(TestSource::records).toList();
             records.forEach(record -> offsets.put(record.sourcePartition(), record.sourceOffset()));
             return records;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** An event without rows becomes the value of a record without a topic, so that a test sees all in one list. */
+    private static Stream<SourceRecord> records(SourceEvent event) {
+        var offset = new SourceEvent.Offset(Map.of(), Map.of());
+        if (event instanceof SourceEvent.Rows rows) {
+            return rows.records().stream();
+        } else if (event instanceof SourceEvent.Changes changes) {
+            return changes.records().stream();
+        } else if (event instanceof SourceEvent.Offset stored) {
+            offset = stored;
+        } else if (event instanceof SourceEvent.Progress progress) {
+            offset = progress.offset();
+        } else if (event instanceof SourceEvent.CompareAside compare) {
+            offset = compare.done();
+        }
+        return Stream.of(new SourceRecord(offset.partition(), offset.value(), null, null, event));
     }
 
     /** Polls until there are at least as many records. */
@@ -100,23 +126,19 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     }
 
     Object declaredTopics() {
-        return metrics.metric(metrics.metricName("topics", "plugins")).metricValue();
+        return String.join(",", task.topics());
     }
 
     long remainingRecords() {
-        return (Long) metrics.metric(metrics.metricName("records-remaining", "plugins"))
-                .metricValue();
+        return task.remainingRows();
     }
 
     long delayMs() {
-        return (Long)
-                metrics.metric(metrics.metricName("mirror-delay-ms", "plugins")).metricValue();
+        return task.logStatus().delayMs();
     }
 
     boolean isCaughtUp() {
-        return metrics.metric(metrics.metricName("caught-up", "plugins"))
-                .metricValue()
-                .equals(1);
+        return task.isCaughtUp();
     }
 
     List<SourceRecord> readUntil(Predicate<List<SourceRecord>> enough) {
@@ -147,7 +169,6 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
     public void close() {
         if (task != null) {
             task.stop();
-            metrics.close();
         }
     }
 
@@ -163,7 +184,7 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
 
     @Override
     public PluginMetrics pluginMetrics() {
-        return new PluginMetricsImpl(metrics, Map.of());
+        return null;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.rows.contract.TableSinkContext;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** A runtime's side of a sink task: what the task asked of it, and where records that were set aside went. */
-public final class Worker implements SinkTaskContext {
+public final class Worker implements SinkTaskContext, TableSinkContext {
 
     final Map<TopicPartition, Long> rewinds = new HashMap<>();
     final List<SinkRecord> setAside = new ArrayList<>();
@@ -56,19 +58,27 @@ public final class Worker implements SinkTaskContext {
 
     int partitionCount = Integer.MAX_VALUE;
 
-    /** Millrace's worker has the next three methods beside those of the API. */
-    public Map<String, String> topicIds(Set<String> topics) {
-        return topicId == null ? Map.of() : topics.stream().collect(Collectors.toMap(topic -> topic, topic -> topicId));
+    @Override
+    public Map<String, String> topicIdsOf(Collection<TopicPartition> partitions) {
+        return topicId == null
+                ? Map.of()
+                : partitions.stream()
+                        .map(TopicPartition::topic)
+                        .distinct()
+                        .collect(Collectors.toMap(topic -> topic, topic -> topicId));
     }
 
+    @Override
     public boolean exists(TopicPartition partition) {
         return partition.partition() < partitionCount;
     }
 
+    @Override
     public Set<String> requestWholeTransactions() {
         return mirrored;
     }
 
+    @Override
     public boolean awaitCorrection(SinkRecord refused) {
         return mirrored.contains(refused.originalTopic());
     }

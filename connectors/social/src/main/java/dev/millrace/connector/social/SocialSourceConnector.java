@@ -7,6 +7,8 @@ import dev.millrace.connector.social.source.SystemTime;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.Config;
@@ -15,10 +17,9 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** Reads new posts from Bluesky, Mastodon or X. A feed is one connection, so there is one task. */
-public final class SocialSourceConnector extends SourceConnector {
+public final class SocialSourceConnector extends SourceConnector implements TableSource {
 
     private Map<String, String> settings = Map.of();
 
@@ -53,8 +54,8 @@ public final class SocialSourceConnector extends SourceConnector {
         return List.of(Map.copyOf(settings));
     }
 
-    /** Tells Millrace's worker the topic and schemas of the posts, without a connection. */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         return List.of(RecordWriter.describe(new SocialSourceConfig(settings)));
     }
 

@@ -9,21 +9,20 @@ import dev.millrace.connector.social.source.feed.Backoff;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
-import dev.millrace.connector.support.Contact;
-import dev.millrace.connector.support.Gauges;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Owns the thread that reads the feed, and hands its records to the worker. */
-public final class SocialSourceTask extends SourceTask {
+public final class SocialSourceTask extends TableSourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocialSourceTask.class);
     private static final long POLL_MS = 100;
@@ -62,14 +61,13 @@ public final class SocialSourceTask extends SourceTask {
                 new RecordWriter(config, feed.partition(), buffer),
                 new Backoff(random),
                 time,
-                Contact.shownIn(() -> context.pluginMetrics()));
+                contact());
         var thread = new Thread(() -> read(reader), config.connectorName() + "-feed");
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((ended, error) -> buffer.fail(
                 error instanceof ConnectException known
                         ? known
                         : new ConnectException("reading " + config.url() + " failed", error)));
-        registerMetric();
         running = new Running(thread, buffer);
         thread.start();
     }
@@ -82,17 +80,18 @@ public final class SocialSourceTask extends SourceTask {
         }
     }
 
-    /** Keeps a finite pipeline from taking a quiet moment for the end. */
-    private void registerMetric() {
-        Gauges.of(() -> context.pluginMetrics()).add("caught-up", "Always 0: a feed has no end.", () -> 0);
+    /** A feed has no end, so a finite pipeline must not take a quiet moment for one. */
+    @Override
+    public boolean isCaughtUp() {
+        return false;
     }
 
     @Override
-    public @Nullable List<SourceRecord> poll() throws InterruptedException {
+    public List<SourceEvent> read() throws InterruptedException {
         List<SourceRecord> records = Objects.requireNonNull(running, "the task is not started")
                 .buffer()
                 .take(POLL_MS);
-        return records.isEmpty() ? null : records;
+        return SourceEvent.ofRows(records);
     }
 
     /** Waits for the connection's end, because X refuses a second connection of the same app. */

@@ -1,6 +1,7 @@
 package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.connect.Fields;
+import dev.millrace.rows.contract.TableTransform;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -12,7 +13,6 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Values;
-import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * means nothing alone, so the key moves into it. So does the key of an event, which may be the only place that names its subject.
  * One thread only.
  */
-public final class DropKey<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+public final class DropKey<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
 
     private static final String TOPICS = "topics";
     private static final String EVENT_TOPICS = "event.topics";

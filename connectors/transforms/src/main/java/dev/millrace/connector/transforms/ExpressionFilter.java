@@ -2,15 +2,15 @@ package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.TableTransform;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
-import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the records for which a condition holds. A condition that needs a value keeps tombstones, so deletions arrive. The record for an empty table always stays. */
-public final class ExpressionFilter<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+public final class ExpressionFilter<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
 
     private final ExpressionMatches<R> condition = new ExpressionMatches<>();
 
@@ -43,6 +43,11 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Trans
                 record.timestamp());
         tombstone.headers().remove(TableDescription.HEADER);
         return tombstone;
+    }
+
+    @Override
+    public boolean isFilter() {
+        return true;
     }
 
     @Override

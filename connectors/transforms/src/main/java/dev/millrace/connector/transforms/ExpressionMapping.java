@@ -1,6 +1,6 @@
 package dev.millrace.connector.transforms;
 
-import java.util.ArrayList;
+import dev.millrace.rows.contract.TableTransform;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -8,19 +8,17 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
-import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /** Sets parts of a record to the results of expressions, in order, and then removes fields. */
-public final class ExpressionMapping<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+public final class ExpressionMapping<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
 
     private static final String SET = "set";
     private static final String REMOVE = "remove";
 
-    /** With this setting, a worker asks for the schemas of the results. The record's values are made up, and null means unknown. */
-    private static final String SCHEMAS_ONLY = "schemas.only";
-
-    private final List<Function<R, @Nullable R>> steps = new ArrayList<>();
+    private List<Assignment> assignments = List.of();
+    private List<Function<R, @Nullable R>> removals = List.of();
+    private boolean sqlRules;
 
     @Override
     public ConfigDef config() {
@@ -44,13 +42,11 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
     @Override
     public void configure(Map<String, ?> settings) {
         AbstractConfig config = new AbstractConfig(config(), settings, false);
-        steps.clear();
-        boolean sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
-        boolean describes = "true".equals(settings.get(SCHEMAS_ONLY));
-        Assignments.parse(config.getString(SET))
-                .forEach(assignment -> steps.add(record ->
-                        describes ? assignment.describe(record, sqlRules) : assignment.apply(record, sqlRules)));
-        config.getList(REMOVE).forEach(path -> steps.add(removal(RecordPath.ofField(path))));
+        sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
+        assignments = Assignments.parse(config.getString(SET));
+        removals = config.getList(REMOVE).stream()
+                .map(path -> removal(RecordPath.ofField(path)))
+                .toList();
     }
 
     private Function<R, @Nullable R> removal(RecordPath path) {
@@ -71,9 +67,22 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tran
 
     @Override
     public @Nullable R apply(R record) {
+        return map(record, false);
+    }
+
+    @Override
+    public @Nullable R describe(R madeUp) {
+        return map(madeUp, true);
+    }
+
+    private @Nullable R map(R record, boolean schemasOnly) {
         R current = record;
-        for (int i = 0; current != null && i < steps.size(); i++) {
-            current = steps.get(i).apply(current);
+        for (int i = 0; current != null && i < assignments.size(); i++) {
+            Assignment next = assignments.get(i);
+            current = schemasOnly ? next.describe(current, sqlRules) : next.apply(current, sqlRules);
+        }
+        for (int i = 0; current != null && i < removals.size(); i++) {
+            current = removals.get(i).apply(current);
         }
         return current;
     }

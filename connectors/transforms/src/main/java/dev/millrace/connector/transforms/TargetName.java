@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.contract.TableTransform;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -9,13 +10,12 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.DataException;
-import org.apache.kafka.connect.transforms.Transformation;
 
 /**
  * Makes a record's topic the name of a table, index or file: without a prefix, and with an underscore for each character
  * but letters and digits. Unlike a RegexRouter, it lets no two topics share a name. One thread only.
  */
-public final class TargetName<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+public final class TargetName<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
 
     private static final String PREFIX = "prefix.regex";
     private static final Pattern SPECIAL = Pattern.compile("[^a-zA-Z0-9]");

@@ -143,9 +143,9 @@ class ExpressionMappingTest {
 
     private static SourceRecord select(String expression, boolean schemasOnly) {
         var mapping = new ExpressionMapping<SourceRecord>();
-        mapping.configure(Map.of(
-                "set", "value.x = " + expression, "sql.rules", "true", "schemas.only", String.valueOf(schemasOnly)));
-        return mapping.apply(Orders.record(Orders.order()));
+        mapping.configure(Map.of("set", "value.x = " + expression, "sql.rules", "true"));
+        SourceRecord order = Orders.record(Orders.order());
+        return schemasOnly ? mapping.describe(order) : mapping.apply(order);
     }
 
     @ParameterizedTest

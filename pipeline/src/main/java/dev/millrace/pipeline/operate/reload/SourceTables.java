@@ -8,6 +8,7 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.operate.rewind.SourceReset;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -22,7 +23,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The topics that a source can fill again, with their names for users and their offsets. */
@@ -50,9 +50,11 @@ final class SourceTables {
         this.prefix = source.config().getOrDefault("topic.prefix", "").strip();
         this.offsets = worker.offsets(source.connector()).offsets();
         this.topics = new TreeSet<>(source.wiring().outputs());
-        List<SourceRecord> described = worker.tableCheck().describe(source.config());
-        described.stream().filter(table -> table.keySchema() == null).forEach(table -> keyless.add(table.topic()));
-        Set<String> present = described.stream().map(SourceRecord::topic).collect(Collectors.toSet());
+        List<Table> described = worker.tableCheck().describe(source.config());
+        described.stream()
+                .filter(table -> table.record().keySchema() == null)
+                .forEach(table -> keyless.add(table.topic()));
+        Set<String> present = described.stream().map(Table::topic).collect(Collectors.toSet());
         // Without its table, a topic has the last copy of the rows.
         if (present.isEmpty()
                 && worker.worker()
@@ -71,11 +73,11 @@ final class SourceTables {
         if (present.isEmpty()) {
             return;
         }
-        described.stream()
-                .filter(table -> table.sourcePartition() != null
-                        && table.sourcePartition().containsKey(TABLE))
-                .forEach(table ->
-                        ofTables.put(String.valueOf(table.sourcePartition().get(TABLE)), table.topic()));
+        for (Table table : described) {
+            if (table.name() != null) {
+                ofTables.put(table.name(), table.topic());
+            }
+        }
         if (!hasForeignTransforms() || topics.containsAll(present)) {
             topics.retainAll(present);
             topics.addAll(present);

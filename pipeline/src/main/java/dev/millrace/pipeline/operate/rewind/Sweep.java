@@ -16,6 +16,7 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -142,7 +143,7 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
         RunningWorker worker = context.worker().worker();
         MirrorFigures mirror = worker.statuses().mirror(part.connector());
         return mirror == null
-                || !Set.of("following", "compared").containsAll(mirror.phases().values())
+                || !mirror.allAre(Phase.FOLLOWING, Phase.COMPARED)
                 || !worker.startOrder().behind(List.of(part.connector())).isEmpty();
     }
 

@@ -12,12 +12,12 @@ import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,7 @@ final class Transit {
     /** Returns whether a source looks for some changes only now and then, or at its start. */
     boolean pauses(DeployedPart source) {
         MirrorFigures mirror = worker.statuses().mirror(source.connector());
-        return mirror == null || !mirror.phases().values().stream().allMatch("following"::equals);
+        return mirror == null || !mirror.allAre(Phase.FOLLOWING);
     }
 
     /** Waits until sources have once reached the end of their input. */
@@ -182,7 +182,7 @@ final class Transit {
         MirrorFigures mirror = worker.statuses().mirror(source.connector());
         return mirror != null
                 && mirror.delayMs() != null
-                && Set.of("following", "compared").containsAll(mirror.phases().values())
+                && mirror.allAre(Phase.FOLLOWING, Phase.COMPARED)
                 && nowMs() - mirror.delayMs()
                         >= untilMs
                                 + SLACK_MS

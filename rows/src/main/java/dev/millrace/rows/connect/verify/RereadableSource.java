@@ -7,7 +7,7 @@ import java.util.Optional;
 public interface RereadableSource {
 
     /**
-     * Returns the settings with which a task without offsets returns all rows, shows their end by its metric {@code caught-up}, and
+     * Returns the settings with which a task without offsets returns all rows, shows that it has caught up at their end, and
      * changes nothing. Empty if those would not be the rows that the connector's targets must have.
      */
     Optional<Map<String, String>> settingsToReread(Map<String, String> settings);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.connect.task.PlainValues;
+import dev.millrace.rows.contract.Table;
 import dev.millrace.server.TerminalText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -42,13 +43,14 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
      * @param topics all topics of the source, as far as it names them
      * @param described the descriptions of its tables, which know more than the first rows
      */
-    public static DataSample of(List<SourceRecord> records, List<String> topics, List<SourceRecord> described) {
-        String topic = Stream.concat(records.stream(), described.stream())
-                .map(SourceRecord::topic)
+    public static DataSample of(List<SourceRecord> records, List<String> topics, List<Table> described) {
+        String topic = Stream.concat(records.stream(), described.stream().map(Table::record))
+                .map(record -> record.topic())
                 .findFirst()
                 .orElse("");
         Map<String, Column> columns = new LinkedHashMap<>();
         described.stream()
+                .map(Table::record)
                 .filter(table -> table.topic().equals(topic))
                 .flatMap(table -> Column.allOf(table.valueSchema()).stream())
                 .forEach(column -> columns.putIfAbsent(column.name(), column));

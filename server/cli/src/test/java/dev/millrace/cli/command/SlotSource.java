@@ -3,21 +3,26 @@ package dev.millrace.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.connect.Mirror;
-import java.util.LinkedHashMap;
+import dev.millrace.rows.contract.LogStatus;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.metrics.Gauge;
-import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** A mirror whose database keeps {@code retained} bytes for it. Its offset names its slot after its URL. A URL with "away" can't be released. */
-public final class SlotSource extends TestSource {
+public final class SlotSource extends TestSource implements TableSource {
 
     /** The released slots. */
     static final List<String> released = new CopyOnWriteArrayList<>();
@@ -37,7 +42,14 @@ public final class SlotSource extends TestSource {
                 .define("retained", ConfigDef.Type.LONG, 0, ConfigDef.Importance.HIGH, "");
     }
 
-    public List<String> releaseSource(Map<String, String> settings, Map<Map<String, ?>, Map<String, ?>> offsets) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> release(
+            Map<String, String> settings, String cluster, Map<Map<String, ?>, Map<String, ?>> offsets) {
         String url = settings.get("connection.url");
         if (url.contains("away")) {
             throw new ConnectException("the database is away: run DROP SLOT");
@@ -47,35 +59,48 @@ public final class SlotSource extends TestSource {
         }
         assertThat(inUse).doesNotContain(settings.get("name"));
         assertThat(offsets).containsEntry(PARTITION, Map.of("slot", url));
-        assertThat(settings.get(Mirror.CLUSTER)).isNotBlank();
+        assertThat(cluster).isNotBlank();
         released.add(url);
         return List.of("dropped the slot " + url);
     }
 
-    public static final class Reader extends BatchTask {
+    public static final class Reader extends TableSourceTask {
+
+        private final BlockingQueue<SourceEvent> events = new LinkedBlockingQueue<>();
+        private volatile LogStatus status;
         private String name;
 
         @Override
         public void start(Map<String, String> settings) {
             name = settings.get("name");
             inUse.add(name);
-            PluginMetrics metrics = context.pluginMetrics();
-            Map.<String, Object>of(
-                            "caught-up",
-                            0,
-                            "mirror-phases",
-                            "shop.orders=following,shop.items=reading again",
-                            "mirror-delay-ms",
-                            250L,
-                            "mirror-retained-bytes",
-                            Long.valueOf(settings.getOrDefault("retained", "0")))
-                    .forEach((gauge, value) ->
-                            metrics.addMetric(metrics.metricName(gauge, "", new LinkedHashMap<>()), (Gauge<Object>)
-                                    (config, nowMs) -> value));
+            status = new LogStatus(
+                    Map.of("shop.orders", LogStatus.Phase.FOLLOWING, "shop.items", LogStatus.Phase.READING_AGAIN),
+                    250,
+                    Long.valueOf(settings.getOrDefault("retained", "0")));
             if (Mirror.isEnabled(settings)) {
-                batches.add(List.of(
-                        new SourceRecord(PARTITION, Map.of("slot", settings.get("connection.url")), null, null, null)));
+                events.add(new SourceEvent.Offset(PARTITION, Map.of("slot", settings.get("connection.url"))));
             }
+        }
+
+        @Override
+        public List<SourceEvent> read() throws InterruptedException {
+            return Stream.ofNullable(events.poll(20, TimeUnit.MILLISECONDS)).toList();
+        }
+
+        @Override
+        public boolean isCaughtUp() {
+            return false;
+        }
+
+        @Override
+        public LogStatus logStatus() {
+            return status;
+        }
+
+        @Override
+        public String version() {
+            return "1";
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.millrace.cli.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.contract.Table;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ class DataSampleTest {
         Schema item = SchemaBuilder.struct().field("price", Decimal.schema(2)).build();
         Schema rows =
                 SchemaBuilder.struct().field("items", SchemaBuilder.array(item)).build();
-        var described = new SourceRecord(Map.of(), Map.of(), "source.orders", rows, null);
+        var described = new Table("source.orders", null, rows);
 
         assertThat(String.join(
                         "\n",

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.sink;
 
 import dev.millrace.connector.storage.store.local.FileOpener;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 
 /** The worker of a sink task, with a clock that tests move, and the folder that the task writes to. */
-public final class SinkWorker implements SinkTaskContext {
+public final class SinkWorker implements SinkTaskContext, TableSinkContext {
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -134,8 +135,8 @@ public final class SinkWorker implements SinkTaskContext {
         }
     }
 
-    /** The task finds this method by its name, as in Millrace's worker. */
-    public Map<String, String> topicIds(Set<String> topics) {
+    @Override
+    public Map<String, String> topicIdsOf(Collection<TopicPartition> partitions) {
         return topicIds;
     }
 

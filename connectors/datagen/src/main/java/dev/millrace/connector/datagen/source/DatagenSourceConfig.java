@@ -3,6 +3,7 @@ package dev.millrace.connector.datagen.source;
 import dev.millrace.connector.datagen.source.description.Description;
 import dev.millrace.connector.datagen.source.description.DescriptionException;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -16,7 +17,6 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.apache.commons.rng.core.source64.SplitMix64;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** The checked settings of the connector or of a task. */
 public final class DatagenSourceConfig extends AbstractConfig {
@@ -143,10 +143,9 @@ public final class DatagenSourceConfig extends AbstractConfig {
     }
 
     /** Returns a record with the topic and the schemas of all records, and without key and value. */
-    public SourceRecord describe() {
+    public Table describe() {
         Description.Row row = description.row(0, 0);
-        return new SourceRecord(
-                null, null, topic(), row.keySchema(), null, row.value().schema(), null);
+        return new Table(topic(), row.keySchema(), row.value().schema());
     }
 
     public Description description() {

@@ -6,7 +6,7 @@ import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig.Retries;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Statuses;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.elasticsearch.client.ResponseException;

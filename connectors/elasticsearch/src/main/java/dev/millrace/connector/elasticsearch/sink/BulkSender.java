@@ -8,7 +8,7 @@ import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.millrace.connector.elasticsearch.source;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.rows.contract.Table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** Describes the records that a source would write, by the mappings of its indexes. */
 public final class IndexDescriptions {
@@ -17,18 +17,18 @@ public final class IndexDescriptions {
     private IndexDescriptions() {}
 
     /**
-     * Returns a record without key and value for each topic. The last index stands for an alias or a data stream.
+     * Returns a table for each topic. The last index stands for an alias or a data stream.
      *
      * @throws ConnectException when the cluster can't be read
      */
-    public static List<SourceRecord> of(ElasticsearchSourceConfig config) {
+    public static List<Table> of(ElasticsearchSourceConfig config) {
         if (!config.hasSchema()) {
             return List.of();
         }
         try (Rest rest = new Rest(config.connection())) {
             Map<String, Shard> byTopic = new LinkedHashMap<>();
             new IndexLookup(rest, config.indexes()).find().forEach(shard -> byTopic.put(config.topic(shard), shard));
-            List<SourceRecord> described = new ArrayList<>();
+            List<Table> described = new ArrayList<>();
             for (Shard shard : byTopic.values()) {
                 var client = new ShardClient(shard, config, rest);
                 var records = new RecordMaker(shard, config, new Warnings());

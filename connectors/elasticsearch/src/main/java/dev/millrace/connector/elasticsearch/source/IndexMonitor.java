@@ -1,7 +1,7 @@
 package dev.millrace.connector.elasticsearch.source;
 
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

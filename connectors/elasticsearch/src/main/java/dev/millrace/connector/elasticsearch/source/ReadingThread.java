@@ -3,7 +3,7 @@ package dev.millrace.connector.elasticsearch.source;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.millrace.connector.elasticsearch.source.mapping.Hit;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.Table;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -84,10 +85,8 @@ final class RecordMaker {
     }
 
     /** Returns a record with the topic and the schemas of these records; nothing while the mapping has no fields. */
-    Optional<SourceRecord> description(boolean isEmpty) {
-        return columns()
-                .map(columns -> new SourceRecord(
-                        Map.of(), Map.of("empty", isEmpty), topic, Schema.STRING_SCHEMA, null, columns, null));
+    Optional<Table> description(boolean isEmpty) {
+        return columns().map(columns -> new Table(topic, Schema.STRING_SCHEMA, columns).withMayBeEmpty(isEmpty));
     }
 
     /** Returns the record that stands for an empty index. */

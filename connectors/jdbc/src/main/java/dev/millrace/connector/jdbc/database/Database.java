@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.database;
 
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

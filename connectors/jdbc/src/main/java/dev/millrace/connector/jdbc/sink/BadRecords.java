@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.TableSinkContext;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -48,7 +49,7 @@ final class BadRecords {
         if (reporter == null
                 && isReplaceable
                 && !KeylessRows.isDelete(record)
-                && Mirror.awaitCorrection(context, record)) {
+                && TableSinkContext.of(context).awaitCorrection(record)) {
             context.timeout(config.retryBackoffMs());
             throw new RetriableException(
                     place(record) + reason + "; correct the row in its source, or the table" + OR_TOLERATE, cause);

@@ -7,11 +7,12 @@ import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
-import dev.millrace.connector.support.Contact;
-import dev.millrace.connector.support.TopicIds;
-import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TableWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * A running task: its connection, its retries, and its requests to the worker. The worker commits the offsets of durable rows
  * only. Task's thread only.
  */
-public final class Sink implements AutoCloseable {
+public final class Sink implements TableWriter {
 
     /**
      * The parts of the machine that a task depends on.
@@ -96,7 +97,11 @@ public final class Sink implements AutoCloseable {
                 clockMs);
         this.described = describedTables(config, database, stored);
         Tables tables = new Tables(
-                database, config.dialect(), config.tableRules(), described, Mirror.requestWholeTransactions(context));
+                database,
+                config.dialect(),
+                config.tableRules(),
+                described,
+                TableSinkContext.of(context).requestWholeTransactions());
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
@@ -127,9 +132,8 @@ public final class Sink implements AutoCloseable {
      *
      * @throws ConnectException in one line, when the database can't be used with these settings
      */
-    public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Host host) {
-        Database database = Database.connect(
-                config.connection(), config.idleTimeoutMs(), Contact.shownIn(() -> context.pluginMetrics()));
+    public static Sink start(JdbcSinkConfig config, SinkTaskContext context, Contact contact, Host host) {
+        Database database = Database.connect(config.connection(), config.idleTimeoutMs(), contact);
         try {
             return new Sink(config, context, host, database);
         } catch (RuntimeException e) {
@@ -155,11 +159,14 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    public void open(Collection<TopicPartition> assigned) {
+    @Override
+    public Map<TopicPartition, Long> prepare(Collection<TopicPartition> assigned) {
+        TableSinkContext worker = TableSinkContext.of(context);
+        Map<TopicPartition, Long> stored = new HashMap<>();
         behind.release(assigned);
         writer.onOpened();
         endIdleTransactions();
-        Map<String, String> topicIds = offsets == null ? Map.of() : TopicIds.of(assigned, context);
+        Map<String, String> topicIds = offsets == null ? Map.of() : worker.topicIdsOf(assigned);
         Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         ownTopics.addAll(topicsOfFirst(assigned));
         database.attempt(FAILED, () -> {
@@ -167,10 +174,9 @@ public final class Sink implements AutoCloseable {
                 described.renewIds();
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
-            partitions
-                    .open(assigned, topicIds, partition -> TopicIds.exists(partition, context))
-                    .forEach(context::offset);
+            stored.putAll(partitions.open(assigned, topicIds, worker::exists));
         });
+        return stored;
     }
 
     private static Set<String> topicsOfFirst(Collection<TopicPartition> partitions) {
@@ -180,7 +186,8 @@ public final class Sink implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    public void close(Collection<TopicPartition> revoked) {
+    @Override
+    public void release(Collection<TopicPartition> revoked) {
         behind.release(revoked);
         revoked.forEach(partitions::close);
         ownTopics.removeAll(topicsOfFirst(revoked));
@@ -191,7 +198,8 @@ public final class Sink implements AutoCloseable {
      *
      * @throws RetriableException when a retry may help
      */
-    public void put(Collection<SinkRecord> records) {
+    @Override
+    public void write(Collection<SinkRecord> records) {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
         List<SinkRecord> batch = new ArrayList<>(records);
@@ -205,8 +213,8 @@ public final class Sink implements AutoCloseable {
             return;
         }
         try {
-            behind.finish(this::write);
-            write(batch);
+            behind.finish(this::writeNow);
+            writeNow(batch);
             writer.retryWaiting();
             if (checks) {
                 check();
@@ -226,9 +234,10 @@ public final class Sink implements AutoCloseable {
     }
 
     /** Writes all records, and makes sure at the end of the input that the database still has all commits. */
-    public void flush() {
+    @Override
+    public void finish() {
         checkedMs = clockMs.getAsLong() - CHECK_INTERVAL_MS;
-        put(List.of());
+        write(List.of());
         partitions.onEndOfInput();
         try {
             if (described != null) {
@@ -241,8 +250,8 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    /** Returns the offsets that the worker may commit. */
-    public Map<TopicPartition, OffsetAndMetadata> written(Map<TopicPartition, OffsetAndMetadata> delivered) {
+    @Override
+    public Map<TopicPartition, OffsetAndMetadata> commit(Map<TopicPartition, OffsetAndMetadata> delivered) {
         return partitions.written(behind.written(delivered));
     }
 
@@ -261,7 +270,7 @@ public final class Sink implements AutoCloseable {
         }
     }
 
-    private void write(Collection<SinkRecord> records) {
+    private void writeNow(Collection<SinkRecord> records) {
         if (!waiting.isEmpty()) {
             records.stream().map(Progress::partition).distinct().forEach(waiting::noteArrival);
         }

@@ -9,13 +9,14 @@ import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Problem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
@@ -45,18 +46,18 @@ public final class TargetCheck {
         }
     }
 
-    /** Returns a line for each {@linkplain Mismatches mismatch} of the described tables. */
-    public static List<String> mismatches(Map<String, String> settings, List<SinkRecord> described) {
+    /** Returns each {@linkplain Mismatches mismatch} of the described tables. */
+    public static List<Problem> mismatches(Map<String, String> settings, List<Table> described) {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
-        List<String> lines = new ArrayList<>();
+        List<Problem> found = new ArrayList<>();
         if (config.validatesConnection()) {
             new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection()).run(true, database -> {
                 Mismatches mismatches =
                         new Mismatches(database, config.dialect(), config.rowRules(), tables(config, database));
-                described.forEach(table -> lines.addAll(mismatches.of(table)));
+                described.forEach(table -> found.addAll(mismatches.of(table)));
             });
         }
-        return lines;
+        return found;
     }
 
     /** Returns the tables as a task would place them, without creating that of the offsets. */

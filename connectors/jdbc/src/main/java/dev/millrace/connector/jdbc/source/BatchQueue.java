@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Passes batches and the reader's state to the task. Closing it ends the waits of both sides without an interrupt. Any thread. */
@@ -16,7 +16,7 @@ final class BatchQueue {
 
     private static final int BATCHES_MAX = 2;
 
-    private final Deque<List<SourceRecord>> batches = new ArrayDeque<>();
+    private final Deque<List<SourceEvent>> batches = new ArrayDeque<>();
     private boolean workerHasBatch;
     private boolean caughtUp;
     private boolean closed;
@@ -27,7 +27,7 @@ final class BatchQueue {
      *
      * @throws CancellationException when the queue is closed
      */
-    synchronized void put(List<SourceRecord> batch) {
+    synchronized void put(List<SourceEvent> batch) {
         waitAsReader(() -> batches.size() < BATCHES_MAX, Long.MAX_VALUE);
         caughtUp = false;
         batches.add(batch);
@@ -35,7 +35,7 @@ final class BatchQueue {
     }
 
     /** Like {@link #put}, but returns false if no room has come within the time. */
-    synchronized boolean offer(List<SourceRecord> batch, long waitMs) {
+    synchronized boolean offer(List<SourceEvent> batch, long waitMs) {
         waitAsReader(() -> batches.size() < BATCHES_MAX, waitMs);
         if (batches.size() >= BATCHES_MAX) {
             return false;
@@ -69,7 +69,7 @@ final class BatchQueue {
     }
 
     /** Returns the next batch, or null after the wait. Throws the reader's failure after the batches before it. */
-    synchronized @Nullable List<SourceRecord> poll(long waitMs) throws InterruptedException {
+    synchronized @Nullable List<SourceEvent> poll(long waitMs) throws InterruptedException {
         workerHasBatch = false;
         notifyAll();
         waitUntil(() -> !batches.isEmpty() || failure != null, waitMs);

@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.rows.connect.Mirror;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Knows the databases that have a log. */
@@ -41,6 +42,6 @@ public final class ChangeLogs {
     }
 
     private static SlotOwner owner(SourceConfig config) {
-        return new SlotOwner(config.name(), config.originalsStrings().getOrDefault(Mirror.CLUSTER, ""));
+        return new SlotOwner(config.name(), Objects.requireNonNullElse(config.cluster, ""));
     }
 }

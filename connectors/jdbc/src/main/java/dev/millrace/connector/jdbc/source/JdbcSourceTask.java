@@ -4,27 +4,24 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.connector.support.Contact;
-import dev.millrace.connector.support.Gauges;
+import dev.millrace.rows.contract.LogStatus;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads its tables on a thread of its own, so that it can always answer its worker, whatever the database does. */
-public final class JdbcSourceTask extends SourceTask {
+public final class JdbcSourceTask extends TableSourceTask {
 
     public static final String VERSION =
             Objects.requireNonNullElse(JdbcSourceTask.class.getPackage().getImplementationVersion(), "dev");
@@ -41,11 +38,11 @@ public final class JdbcSourceTask extends SourceTask {
 
     private final BatchQueue queue = new BatchQueue();
     private final MirrorStatus status = new MirrorStatus();
-    private final Set<String> metricNames = new HashSet<>();
     private volatile @Nullable LogMirror mirror;
     private volatile @Nullable Thread reader;
     private volatile @Nullable Session session;
-    private volatile Supplier<String> topics = () -> "";
+    private volatile Supplier<List<String>> topics = List::of;
+    private volatile boolean needsAllTopics;
     private volatile LongSupplier remainingRows = () -> -1;
     private long emptyPolls;
 
@@ -56,7 +53,7 @@ public final class JdbcSourceTask extends SourceTask {
 
     @Override
     public void start(Map<String, String> settings) {
-        SourceConfig config = new SourceConfig(settings);
+        SourceConfig config = new SourceConfig(settings, mirrorCluster());
         if (config.isMirror
                 && !config.workerCompares
                 && !"required".equalsIgnoreCase(settings.get("exactly.once.support"))) {
@@ -66,39 +63,33 @@ public final class JdbcSourceTask extends SourceTask {
             throw new ConnectException(
                     "a mirror reads all rows once for each comparison: set mode=auto and poll.interval.ms=-1, without a cursor");
         }
-        registerMetrics(config.mode == SourceConfig.Mode.AUTO);
-        Contact contact = Contact.shownIn(() -> context.pluginMetrics());
-        reader = startThread(config.name() + "-read", () -> read(config, contact));
+        needsAllTopics = config.mode == SourceConfig.Mode.AUTO;
+        reader = startThread(config.name() + "-read", () -> readTables(config));
     }
 
-    private void registerMetrics(boolean needsAllTopics) {
-        addMetric("caught-up", "1 when all tables are read to their end, else 0.", () -> queue.isCaughtUp() ? 1 : 0);
-        addMetric("topics", "The topics of the tables, with commas.", () -> topics.get());
-        addMetric(
-                "records-remaining",
-                "An estimate of the unread rows, or -1.",
-                () -> queue.isCaughtUp() ? 0 : remainingRows.getAsLong());
-        if (needsAllTopics) {
-            addMetric("topics-to-create", "The topics that the worker creates together.", () -> topics.get());
-        }
+    @Override
+    public boolean isCaughtUp() {
+        return queue.isCaughtUp();
     }
 
-    private void registerLogMetrics(InstantSource clock) {
-        addMetric("mirror-phases", "TOPIC=PHASE for each table, with commas.", () -> status.phases);
-        addMetric(
-                "mirror-delay-ms",
-                "The age of the oldest unread change.",
-                () -> Math.max(0, clock.millis() - Math.min(status.readUntilMs, status.behindSinceMs)));
-        addMetric(
-                "mirror-retained-bytes",
-                "The log that the database keeps for the mirror, or -1.",
-                () -> status.retainedBytes);
+    @Override
+    public long remainingRows() {
+        return queue.isCaughtUp() ? 0 : remainingRows.getAsLong();
     }
 
-    private <T> void addMetric(String name, String description, Supplier<T> value) {
-        if (!queue.isClosed() && metricNames.add(name)) {
-            Gauges.of(() -> context.pluginMetrics()).add(name, description, value);
-        }
+    @Override
+    public List<String> topics() {
+        return topics.get();
+    }
+
+    @Override
+    public List<String> topicsToCreate() {
+        return needsAllTopics ? topics() : List.of();
+    }
+
+    @Override
+    public @Nullable LogStatus logStatus() {
+        return status.at(System.currentTimeMillis());
     }
 
     private Thread startThread(String name, Runnable work) {
@@ -109,21 +100,21 @@ public final class JdbcSourceTask extends SourceTask {
         return thread;
     }
 
-    private void read(SourceConfig config, Contact contact) {
+    private void readTables(SourceConfig config) {
         InstantSource clock = InstantSource.system();
 
         try (HeapShare heap = new HeapShare(queue::isClosed, queue::awaitWorker);
-                Database database = Database.connect(config.connection, 0, contact)) {
+                Database database = Database.connect(config.connection, 0, contact())) {
             Relations relations = config.relationsOf(database);
             session = relations.session();
             if (config.isMirror) {
-                topics = () -> status.topics;
+                topics = status::topics;
                 remainingRows = status.remaining::estimate;
                 var following = new LogMirror(config, queue, context.offsetStorageReader(), clock);
                 mirror = following;
-                following.follow(relations, heap, status, () -> registerLogMetrics(clock));
+                following.follow(relations, heap, status);
             }
-            Consumer<List<SourceRecord>> batches = batch -> {
+            Consumer<List<SourceEvent>> batches = batch -> {
                 queue.put(batch);
                 database.onRows();
             };
@@ -144,11 +135,11 @@ public final class JdbcSourceTask extends SourceTask {
     }
 
     @Override
-    public @Nullable List<SourceRecord> poll() throws InterruptedException {
+    public List<SourceEvent> read() throws InterruptedException {
         boolean isQuiet = mirror != null && emptyPolls * POLL_MS >= QUIET_LOG_POLL_MS;
-        List<SourceRecord> batch = queue.poll(status.workerIsBusy ? 1 : isQuiet ? QUIET_LOG_POLL_MS : POLL_MS);
+        List<SourceEvent> batch = queue.poll(status.workerIsBusy ? 1 : isQuiet ? QUIET_LOG_POLL_MS : POLL_MS);
         emptyPolls = batch == null ? emptyPolls + 1 : 0;
-        return batch;
+        return batch == null ? List.of() : batch;
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +25,7 @@ final class LogBatches {
 
     private final OffsetStorageReader stored;
     private final Map<Map<String, String>, Map<String, ?>> offsets = new HashMap<>();
-    private final Map<Map<String, String>, SourceRecord> unsentOffsets = new LinkedHashMap<>();
+    private final Map<Map<String, String>, SourceEvent> unsentOffsets = new LinkedHashMap<>();
     private final Set<String> truncated = new LinkedHashSet<>();
     private final Set<String> partlySent = new HashSet<>();
     private List<SourceRecord> changes = new ArrayList<>();
@@ -49,7 +49,7 @@ final class LogBatches {
     void store(Map<String, String> partition, Map<String, ?> offset) {
         if (!offset.equals(offset(partition))) {
             offsets.put(partition, offset);
-            unsentOffsets.put(partition, MirrorSignal.STORE.toRecord(List.of(), partition, offset));
+            unsentOffsets.put(partition, new SourceEvent.Offset(partition, offset));
         }
     }
 
@@ -59,7 +59,7 @@ final class LogBatches {
     }
 
     /**
-     * The worker finds only committed rows, so the signal comes first in its batch, in place of the changes that it undoes.
+     * The worker finds only committed rows, so the truncation comes first in its batch, in place of the changes that it undoes.
      * Returns false if the worker has some of those already.
      */
     boolean truncate(String topic) {
@@ -81,21 +81,24 @@ final class LogBatches {
     }
 
     /** Ends the batch at a position of the log. */
-    List<SourceRecord> take(Map<String, ?> end, boolean isWhole) {
-        List<SourceRecord> batch = changes;
+    List<SourceEvent> take(Map<String, ?> end, boolean isWhole) {
+        List<SourceEvent> batch = new ArrayList<>();
         if (isWhole) {
             partlySent.clear();
         } else {
             partlySent.addAll(truncated);
-            batch.forEach(change -> partlySent.add(change.topic()));
+            changes.forEach(change -> partlySent.add(change.topic()));
         }
         if (!truncated.isEmpty()) {
-            batch.add(0, MirrorSignal.TRUNCATE.toRecord(List.copyOf(truncated)));
+            batch.add(new SourceEvent.Truncate(List.copyOf(truncated)));
+        }
+        if (!changes.isEmpty()) {
+            batch.add(new SourceEvent.Changes(changes));
         }
         store(Mirror.LOG, end);
         batch.addAll(unsentOffsets.values());
         if (isWhole) {
-            batch.add(MirrorSignal.COMMIT.toRecord(List.of()));
+            batch.add(new SourceEvent.Commit());
         }
         position = end;
         changes = new ArrayList<>();

@@ -9,7 +9,7 @@ import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +50,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private static final long INEXACT_MS = 1_000;
 
     /** The way to the worker. */
-    record Outlet(
-            BatchQueue queue,
-            OffsetStorageReader offsets,
-            UnaryOperator<List<SourceRecord>> translation,
-            MirrorStatus status) {}
+    record Outlet(BatchQueue queue, OffsetStorageReader offsets, MirrorStatus status) {}
 
     private final SourceConfig config;
     private final Relations relations;
@@ -109,9 +103,12 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                 relations.session().database().contact(),
                 heap,
                 new RowSecurity(config, outlet.offsets(), outlet.queue()::put),
-                rows -> {
-                    status.remaining.onSent(rows.get(0).topic(), rows.size() - 1);
-                    outlet.queue().put(outlet.translation().apply(rows));
+                events -> {
+                    if (events.get(0) instanceof SourceEvent.Rows rows) {
+                        status.remaining.onSent(
+                                rows.records().get(0).topic(), rows.records().size());
+                    }
+                    outlet.queue().put(events);
                 },
                 clock);
         this.readings = new Readings(config, tables, log, loader, batches, this);
@@ -149,7 +146,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         }
         readings.loadIn(snapshot, batches.offset(LOAD).containsValue(true));
         follow();
-        send(List.of(MirrorSignal.FOLLOW.toRecord(List.of())));
+        send(List.of(new SourceEvent.Follow()));
         flush();
         for (MirroredTable table : tables.all()) {
             if (table.state == State.UNLOADED) {
@@ -304,7 +301,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         status.readUntilMs = Long.MAX_VALUE;
         if (!hasCaughtUp && tables.all().stream().allMatch(table -> table.hasBeenRead || table.state == State.EQUAL)) {
             hasCaughtUp = true;
-            signal(MirrorSignal.CAUGHT_UP.toRecord(List.of()));
+            emit(new SourceEvent.CaughtUp());
         }
     }
 
@@ -357,10 +354,10 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     }
 
     @Override
-    public void signal(SourceRecord signal) throws SQLException {
+    public void emit(SourceEvent event) throws SQLException {
         status.show(tables.all(), readings);
-        List<SourceRecord> batch = takeBatch();
-        batch.add(signal);
+        List<SourceEvent> batch = takeBatch();
+        batch.add(event);
         send(batch);
     }
 
@@ -375,15 +372,14 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         send(takeBatch());
     }
 
-    private List<SourceRecord> takeBatch() {
+    private List<SourceEvent> takeBatch() {
         owesCommit = !isWhole;
         return batches.take(log.position(), isWhole);
     }
 
     /** The server ends a silent connection. */
-    private void send(List<SourceRecord> batch) throws SQLException {
-        List<SourceRecord> translated = outlet.translation().apply(batch);
-        while (!outlet.queue().offer(translated, CHECK_MS)) {
+    private void send(List<SourceEvent> batch) throws SQLException {
+        while (!outlet.queue().offer(batch, CHECK_MS)) {
             confirmIfDue(clock.millis());
         }
         sentAtMs = clock.millis();

@@ -6,14 +6,13 @@ import dev.millrace.connector.jdbc.source.log.NoLogException;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -47,17 +46,15 @@ final class LogMirror {
      *
      * @throws CancellationException when the task has stopped
      */
-    void follow(Relations relations, HeapShare heap, MirrorStatus status, Runnable onStart)
-            throws InterruptedException {
+    void follow(Relations relations, HeapShare heap, MirrorStatus status) throws InterruptedException {
         Database database = relations.session().database();
-        var outlet = new LogFollower.Outlet(
-                queue, offsets, config.workerCompares ? UnaryOperator.identity() : Heartbeats::translate, status);
+        var outlet = new LogFollower.Outlet(queue, offsets, status);
         for (ChangeLog next; config.wantsLog() && (next = ChangeLogs.of(config, relations.session())) != null; ) {
             running = next;
             try (ChangeLog log = next;
                     var follower = new LogFollower(config, relations, log, heap, outlet, clock)) {
                 follower.start();
-                onStart.run();
+                status.isFollowing = true;
                 database.contact().onSuccess(this);
                 while (!queue.isClosed()) {
                     follower.step();
@@ -75,7 +72,7 @@ final class LogMirror {
                 awaitRetry(database, e);
             }
         }
-        Mirror.compares(config.originalsStrings());
+        Mirror.compares(config.originalsStrings(), config.cluster);
         forgetPosition();
     }
 
@@ -110,7 +107,7 @@ final class LogMirror {
             }
         }
         if (!position.isEmpty()) {
-            queue.put(List.of(MirrorSignal.STORE.toRecord(List.of(), Mirror.LOG, Map.of())));
+            queue.put(List.of(new SourceEvent.Offset(Mirror.LOG, Map.of())));
         }
     }
 

@@ -1,14 +1,19 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.contract.LogStatus;
+import dev.millrace.rows.contract.LogStatus.Phase;
 import java.util.Collection;
-import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of a mirror that follows a log. The log's thread writes, and any thread reads. */
 final class MirrorStatus {
 
     final RemainingRows remaining = new RemainingRows();
-    volatile String topics = "";
-    volatile String phases = "";
+    private volatile Map<String, Phase> phases = Map.of();
+    volatile boolean isFollowing;
     volatile long retainedBytes = -1;
 
     /** The time up to which the source's transactions have been read; {@link Long#MAX_VALUE} if none is known to be unread. */
@@ -21,18 +26,29 @@ final class MirrorStatus {
     volatile boolean workerIsBusy;
 
     void show(Collection<MirroredTable> tables, Readings readings) {
-        topics = tables.stream().map(MirroredTable::topic).collect(Collectors.joining(","));
-        phases = tables.stream()
-                .map(table -> table.topic() + "=" + phase(table, readings.includes(table)))
-                .collect(Collectors.joining(","));
+        Map<String, Phase> shown = new LinkedHashMap<>();
+        tables.forEach(table -> shown.put(table.topic(), phase(table, readings.includes(table))));
+        phases = shown;
     }
 
-    private static String phase(MirroredTable table, boolean isRead) {
+    List<String> topics() {
+        return List.copyOf(phases.keySet());
+    }
+
+    /** Returns null until the mirror follows its log. */
+    @Nullable
+    LogStatus at(long nowMs) {
+        long delayMs = Math.max(0, nowMs - Math.min(readUntilMs, behindSinceMs));
+        long bytes = retainedBytes;
+        return isFollowing ? new LogStatus(phases, delayMs, bytes < 0 ? null : bytes) : null;
+    }
+
+    private static Phase phase(MirroredTable table, boolean isRead) {
         return switch (table.state) {
             case UNLOADED, MUTED ->
-                table.hasBeenRead && !table.isLogged() ? "compared" : isRead ? "loading" : "waiting";
-            case STALE -> "reading again";
-            case EQUAL -> "following";
+                table.hasBeenRead && !table.isLogged() ? Phase.COMPARED : isRead ? Phase.LOADING : Phase.WAITING;
+            case STALE -> Phase.READING_AGAIN;
+            case EQUAL -> Phase.FOLLOWING;
         };
     }
 }

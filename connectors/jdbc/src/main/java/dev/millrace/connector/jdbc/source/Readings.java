@@ -5,7 +5,8 @@ import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.SourceEvent.Read;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +19,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the tables whose rows a log does not tell, one reading at a time, in steps between the log's transactions.
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Readings {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Readings.class);
+
     /** Tells of the end of the worker's comparison. */
     private static final Map<String, String> COMPARED = Map.of(Mirror.PARTITION, "#compared");
 
@@ -36,10 +40,10 @@ final class Readings {
 
     /** The follower's part. */
     interface Host {
-        /** Sends a signal behind all changes so far. */
-        void signal(SourceRecord signal) throws SQLException;
+        /** Sends an event behind all changes so far. */
+        void emit(SourceEvent event) throws SQLException;
 
-        /** Keeps the group of the last signal open until the log has passed a {@link ChangeLog#mark}. */
+        /** Keeps the group of the last event open until the log has passed a {@link ChangeLog#mark}. */
         void extendGroup(BooleanSupplier end);
 
         /** Looks at the catalog, which may {@link Readings#cancel} the reading. */
@@ -187,10 +191,15 @@ final class Readings {
     private Phase begin() throws SQLException {
         MirroredTable first = read.get(0);
         first.nextState = State.EQUAL;
-        MirrorSignal signal = first.state == State.STALE
-                ? MirrorSignal.READ_AMID_CHANGES
-                : first.progress.isEmpty() ? MirrorSignal.READ : MirrorSignal.READ_ON;
-        host.signal(signal.toRecord(topics()));
+        Read.Kind kind = first.state == State.STALE
+                ? Read.Kind.AMID_CHANGES
+                : first.progress.isEmpty() ? Read.Kind.WHOLE : Read.Kind.RESUMED;
+        if (kind == Read.Kind.AMID_CHANGES && !workerCompares) {
+            LOG.warn(
+                    "All rows of {} are sent again. Rows that have left without an entry in the log stay; a worker of Millrace would delete them.",
+                    topics());
+        }
+        host.emit(new Read(topics(), kind));
         Phase next = followsLog() ? afterWriters(first) : this::load;
         holdsLog |= !workerCompares;
         return next;
@@ -216,7 +225,7 @@ final class Readings {
             table.failures++;
             host.onSetback(table.name, failure);
         }
-        host.signal(cancel(pauseMs));
+        host.emit(cancel(pauseMs));
         return null;
     }
 
@@ -268,12 +277,12 @@ final class Readings {
 
     private Phase compare() throws SQLException {
         if (holdsLog) {
-            host.signal(MirrorSignal.COMPARE.toRecord(topics()));
+            host.emit(new SourceEvent.Compare(topics()));
             return loadsTogether && snapshot.isEmpty() ? this::endWithoutSnapshot : this::end;
         }
         long count = offsets.committed(COMPARED).get("count") instanceof Number last ? last.longValue() : 0;
         Map<String, Long> done = Map.of("count", Math.max(count + 1, nowMs));
-        host.signal(MirrorSignal.COMPARE_ASIDE.toRecord(topics(), COMPARED, done));
+        host.emit(new SourceEvent.CompareAside(topics(), new SourceEvent.Offset(COMPARED, done)));
         isComparing = true;
         return after(() -> offsets.committed(COMPARED).equals(done), this::end);
     }
@@ -316,14 +325,14 @@ final class Readings {
         return read.stream().anyMatch(table -> !table.equals(tables.get(table.name)));
     }
 
-    /** Gives the reading up, and returns the signal for that. */
-    SourceRecord cancel(long pauseMs) {
+    /** Gives the reading up, and returns the event for that. */
+    SourceEvent cancel(long pauseMs) {
         loader.cancel();
         read.forEach(table -> table.dueAtMs = nowMs + pauseMs);
         read = List.of();
         phase = null;
         isComparing = false;
-        return MirrorSignal.CANCEL.toRecord(List.of());
+        return new SourceEvent.Cancel();
     }
 
     private List<String> topics() {

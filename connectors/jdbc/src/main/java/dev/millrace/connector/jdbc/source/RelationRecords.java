@@ -2,10 +2,9 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.RowReader;
-import java.util.Map;
+import dev.millrace.rows.contract.Table;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** The way from the rows of one relation to its records. */
 record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader reader, RecordFactory factory) {
@@ -44,15 +43,14 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         return reader.schemaOf(planner.relation().columns());
     }
 
-    /** Returns a record with the topic, schemas and headers of these records, and without key and value. */
-    SourceRecord description(Map<String, ?> partition, Map<String, ?> offset) {
+    Table description() {
         Schema rows = schema();
         RecordKeys keys = new RecordKeys(planner.recordKey());
-        SourceRecord record = new SourceRecord(partition, offset, topic.name(), keys.schemaFor(rows), null, rows, null);
-        keys.addName(record.headers());
+        Table table = new Table(topic.name(), keys.schemaFor(rows), rows);
+        keys.addName(table.record().headers());
         if (topic.table() != null) {
-            record.headers().add(topic.table());
+            table.record().headers().add(topic.table());
         }
-        return record;
+        return table;
     }
 }

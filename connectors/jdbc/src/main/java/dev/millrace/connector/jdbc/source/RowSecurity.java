@@ -4,7 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,12 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jdbi.v3.core.JdbiException;
 
 /** Keeps a mirror from deleting the rows that row-level security has begun to hide. An offset marks each topic whose rows were all visible. */
-public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Consumer<List<SourceRecord>> batches) {
+public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Consumer<List<SourceEvent>> batches) {
 
     static final Map<String, ?> ALL_ROWS = Map.of("rows", "all");
 
@@ -36,7 +35,7 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
             throw refusal("it");
         }
         if (!visible.equals(before)) {
-            batches.accept(List.of(MirrorSignal.STORE.toRecord(List.of(), partition, visible)));
+            batches.accept(List.of(new SourceEvent.Offset(partition, visible)));
         }
     }
 

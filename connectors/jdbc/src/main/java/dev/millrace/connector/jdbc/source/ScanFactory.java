@@ -20,6 +20,7 @@ import dev.millrace.connector.jdbc.source.scan.TimestampWatermark;
 import dev.millrace.connector.jdbc.source.scan.TransactionBarrier;
 import dev.millrace.connector.jdbc.source.scan.Watermark;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.SourceEvent;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class ScanFactory {
     private final Relations relations;
     private final HeapShare heap;
     private final OffsetStorageReader storedOffsets;
-    private final Consumer<List<SourceRecord>> batches;
+    private final Consumer<List<SourceEvent>> batches;
     private final InstantSource clock;
     private final Instant taskStart;
     private final TableDefinitions definitions;
@@ -58,7 +59,7 @@ final class ScanFactory {
             Relations relations,
             HeapShare heap,
             OffsetStorageReader storedOffsets,
-            Consumer<List<SourceRecord>> batches,
+            Consumer<List<SourceEvent>> batches,
             InstantSource clock) {
         this.config = config;
         this.session = relations.session();
@@ -235,7 +236,7 @@ final class ScanFactory {
     private void send(List<SourceRecord> batch) {
         SourceRecord last = batch.get(batch.size() - 1);
         sentOffsets.put(last.sourcePartition(), last.sourceOffset());
-        batches.accept(batch);
+        batches.accept(SourceEvent.ofRows(batch));
         remaining.onSent(last.topic(), batch.size());
     }
 }

@@ -63,15 +63,23 @@ public final class SourceConfig extends AbstractConfig {
     /** False on Kafka Connect. */
     final boolean workerCompares;
 
+    final @Nullable String cluster;
+
     /**
      * Checks the settings.
      *
      * @throws ConfigException naming the setting and the remedy
      */
     public SourceConfig(Map<String, String> settings) {
+        this(settings, null);
+    }
+
+    /** @param cluster that of a worker that compares the rows; else null */
+    public SourceConfig(Map<String, String> settings, @Nullable String cluster) {
         super(SourceSettings.DEFINITION, settings, false);
         isMirror = Mirror.isEnabled(settings);
-        workerCompares = settings.containsKey(Mirror.COMPARISON);
+        workerCompares = cluster != null;
+        this.cluster = cluster;
         share = getBoolean(SourceSettings.SHARED)
                 ? new TableShare(
                         Integer.parseInt(settings.getOrDefault(TASK_INDEX, "0")),

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.contract.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the records that a source without offsets would write, and reads none of them. */
@@ -29,13 +29,13 @@ public final class TableDescriptions {
     }
 
     /**
-     * Returns a record without key and value for each table, or for the query.
+     * Describes each table, or the query.
      *
      * @throws org.apache.kafka.common.config.ConfigException when the database can't be read, or a table does not fit the settings
      */
-    public static List<SourceRecord> of(Map<String, String> settings) {
+    public static List<Table> of(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
-        List<SourceRecord> described = new ArrayList<>();
+        List<Table> described = new ArrayList<>();
         new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
                 .run(
                         false,
@@ -44,24 +44,26 @@ public final class TableDescriptions {
         return described;
     }
 
-    private List<SourceRecord> all() {
+    private List<Table> all() {
         if (config.query != null) {
             return List.of(records(null, false, relations.ofQuery(config.query), config.topics.ofQuery())
-                    .description(Map.of(), Map.of()));
+                    .description());
         }
         Map<QualifiedName, String> found = config.listTables(relations);
         Inheritance inheritance = new Inheritance(config, relations, found, table -> false);
         List<QualifiedName> tables = inheritance.tables();
         definitions.onSearch(found, tables);
         Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(tables, config.tables);
-        List<SourceRecord> described = new ArrayList<>();
+        List<Table> described = new ArrayList<>();
         for (QualifiedName table : tables) {
             Relation relation = inheritance.relationOf(table);
             boolean isStored = "TABLE".equals(found.get(table));
             // The first row of a view may take as long as all of them.
             boolean isEmpty = isStored && !relations.hasRow(relation, "1 = 1");
             described.add(records(table, isStored, relation, Objects.requireNonNull(topics.get(table)))
-                    .description(OffsetFormat.partitions(table).get(0), isEmpty ? Map.of("empty", true) : Map.of()));
+                    .description()
+                    .withName(String.join(".", table.name().parts()))
+                    .withMayBeEmpty(isEmpty));
         }
         return described;
     }

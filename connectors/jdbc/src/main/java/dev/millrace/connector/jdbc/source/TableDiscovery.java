@@ -5,9 +5,9 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.support.Contact;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.Contact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ final class TableDiscovery {
 
     private Set<QualifiedName> withOwnRowsOnly = Set.of();
     private List<Source> ordered = List.of();
-    private volatile String topics = "";
+    private volatile List<String> topics = List.of();
     private boolean started;
 
     TableDiscovery(SourceConfig config, Relations relations, ScanFactory factory) {
@@ -60,8 +60,8 @@ final class TableDiscovery {
         return ordered;
     }
 
-    /** Returns the topics of the sources, also of empty ones, separated by commas. Any thread. */
-    String topics() {
+    /** Returns the topics of the sources, also of empty ones. Any thread. */
+    List<String> topics() {
         return topics;
     }
 
@@ -81,7 +81,7 @@ final class TableDiscovery {
         }
         outdated.clear();
         ordered = Source.parentsFirst(sources.values());
-        topics = sources.values().stream().map(Source::topic).collect(Collectors.joining(","));
+        topics = sources.values().stream().map(Source::topic).toList();
         if (config.mode == SourceConfig.Mode.AUTO && config.isIncremental() && config.query == null) {
             warnOfUnfollowedTables();
         }

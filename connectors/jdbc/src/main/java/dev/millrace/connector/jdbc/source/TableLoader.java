@@ -9,11 +9,12 @@ import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.source.scan.BulkScan;
 import dev.millrace.connector.jdbc.source.scan.Cursor;
 import dev.millrace.connector.jdbc.source.scan.Scan;
-import dev.millrace.connector.support.Contact;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.MirrorSignal;
+import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.SourceEvent;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class TableLoader implements AutoCloseable {
     private final Contact contact;
     private final HeapShare heap;
     private final RowSecurity security;
-    private final Consumer<List<SourceRecord>> batches;
+    private final Consumer<List<SourceEvent>> batches;
     private final InstantSource clock;
     private final ExecutorService thread;
     private volatile @Nullable Relations relations;
@@ -51,7 +52,7 @@ final class TableLoader implements AutoCloseable {
             Contact contact,
             HeapShare heap,
             RowSecurity security,
-            Consumer<List<SourceRecord>> batches,
+            Consumer<List<SourceEvent>> batches,
             InstantSource clock) {
         this.config = config;
         this.contact = contact;
@@ -117,7 +118,8 @@ final class TableLoader implements AutoCloseable {
         if (isEmpty
                 && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
                 && !records.schema().fields().isEmpty()) {
-            batches.accept(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema())));
+            batches.accept(
+                    SourceEvent.ofRows(List.of(records.factory().ofDefinition(partition, Map.of(), records.schema()))));
         }
     }
 
@@ -125,14 +127,15 @@ final class TableLoader implements AutoCloseable {
         if (isCancelled) {
             throw new CancellationException();
         }
+        List<SourceEvent> events = new ArrayList<>(SourceEvent.ofRows(batch));
         if (!load.state().isEmpty()) {
             SourceRecord last = batch.get(batch.size() - 1);
             Map<String, Object> offset = new HashMap<>(load.state());
             offset.putAll(last.sourceOffset());
-            batch.add(
-                    MirrorSignal.PROGRESS.toRecord(List.of(last.topic()), Mirror.tablePartition(last.topic()), offset));
+            events.add(new SourceEvent.Progress(
+                    last.topic(), new SourceEvent.Offset(Mirror.tablePartition(last.topic()), offset)));
         }
-        batches.accept(batch);
+        batches.accept(events);
     }
 
     /** Ends the load soon. */

@@ -7,7 +7,7 @@ import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,6 +2,7 @@ package dev.millrace.connector.social.source;
 
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.rows.contract.Table;
 import java.util.Date;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -68,8 +69,8 @@ public final class RecordWriter {
     }
 
     /** Returns a record with the topic and the schemas of posts, and without key and value. */
-    public static SourceRecord describe(SocialSourceConfig config) {
-        return new SourceRecord(null, null, config.topic(), Schema.STRING_SCHEMA, null, POST, null);
+    public static Table describe(SocialSourceConfig config) {
+        return new Table(config.topic(), Schema.STRING_SCHEMA, POST);
     }
 
     void writeMalformed(String message, String reason, Cursor cursor) throws InterruptedException {

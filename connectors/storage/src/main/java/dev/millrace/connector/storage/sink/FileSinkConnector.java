@@ -2,7 +2,7 @@ package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
-import dev.millrace.rows.connect.verify.VerifiableSink;
+import dev.millrace.rows.contract.TableSink;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes records to files, each record once. */
-public abstract class FileSinkConnector extends SinkConnector implements VerifiableSink {
+public abstract class FileSinkConnector extends SinkConnector implements TableSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSinkConnector.class);
 
@@ -93,7 +93,7 @@ public abstract class FileSinkConnector extends SinkConnector implements Verifia
         return true;
     }
 
-    /** Tells Millrace's worker which records replace each other, so that it replays no outdated dead letter. */
+    @Override
     public Function<SinkRecord, @Nullable Object> recordIdentity(Map<String, String> settings) {
         try (SinkConfig config = format(settings).config()) {
             return record -> config.isTable(record.originalTopic()) ? record.key() : null;

@@ -13,7 +13,7 @@ import dev.millrace.connector.storage.store.FileId;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.support.Contact;
+import dev.millrace.rows.contract.Contact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;

@@ -5,8 +5,8 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.support.SettingException;
-import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.connect.verify.RereadableSource;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +22,13 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads rows of files as records. Each file, or a task's ranges of it, is a source partition. Its source offset has the position
  * after the row, so that a task can continue there after any stop.
  */
-public abstract class FileSourceConnector extends SourceConnector implements RereadableSource {
+public abstract class FileSourceConnector extends SourceConnector implements TableSource {
 
     static final String VERSION =
             Objects.requireNonNullElse(FileSourceConnector.class.getPackage().getImplementationVersion(), "dev");
@@ -124,13 +123,8 @@ public abstract class FileSourceConnector extends SourceConnector implements Rer
         }
     }
 
-    /**
-     * Tells Millrace's commands the table that these settings read: a record with the widest schemas of its rows, and without key and value.
-     * Returns none while the input shows no columns. Changes nothing.
-     *
-     * @throws org.apache.kafka.common.KafkaException in one line, when the input can't be read
-     */
-    public List<SourceRecord> describeTables(Map<String, String> settings) {
+    @Override
+    public List<Table> describe(Map<String, String> settings) {
         try (InputCheck input = new InputCheck(format(settings))) {
             return input.describe();
         }
@@ -183,9 +177,6 @@ public abstract class FileSourceConnector extends SourceConnector implements Rer
         try (InputCheck input = new InputCheck(format(settings))) {
             Map<String, String> reading = new HashMap<>(settings);
             reading.keySet().removeAll(Set.of("error.path", "processing.file.extension"));
-            if (input.config().isMirror()) {
-                reading.put(Mirror.COMPARISON, "true"); // The task then refuses files that are being written.
-            }
             return input.config().cleanup().isOn() ? Optional.empty() : Optional.of(reading);
         }
     }

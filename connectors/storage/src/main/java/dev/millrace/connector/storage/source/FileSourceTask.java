@@ -5,9 +5,9 @@ import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.UnavailableException;
-import dev.millrace.connector.support.Contact;
-import dev.millrace.connector.support.Gauges;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -23,18 +23,17 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads its files one after the other. For finite files, {@link #poll} returns null only when all records of all files have
+ * Reads its files one after the other. For finite files, {@link #read} returns nothing only when all records of all files have
  * been returned.
  *
  * <p>{@link #stop} may be called from any thread, all other methods from one.
  */
-public abstract class FileSourceTask extends SourceTask {
+public abstract class FileSourceTask extends TableSourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSourceTask.class);
 
@@ -79,13 +78,9 @@ public abstract class FileSourceTask extends SourceTask {
         SourceFormat format = format(settings);
         config = format.config();
         FileQueue files = new FileQueue(
-                format,
-                Map.copyOf(settings),
-                context.offsetStorageReader(),
-                Clock.systemUTC(),
-                Contact.shownIn(() -> context.pluginMetrics()));
+                format, Map.copyOf(settings), context.offsetStorageReader(), Clock.systemUTC(), contact());
         try {
-            unconfirmed = Mirror.compares(settings)
+            unconfirmed = Mirror.compares(settings, mirrorCluster())
                     ? new WholeInput(format, context.offsetStorageReader(), Clock.systemUTC())
                     : null;
             files.start();
@@ -94,29 +89,31 @@ public abstract class FileSourceTask extends SourceTask {
         }
 
         queue = files;
-        registerMetrics();
-    }
-
-    private void registerMetrics() {
-        Gauges gauges = Gauges.of(() -> context.pluginMetrics());
-        gauges.add(
-                "caught-up",
-                "1 when all files are read to their end, else 0.",
-                () -> idle && unconfirmed == null ? 1 : 0);
-        if (unconfirmed != null) {
-            gauges.add("topics", "The topic of a mirror.", () -> started(config).topic());
-        }
-        gauges.add("records-remaining", "An estimate of the unread records, or -1.", () -> remainingRecords);
     }
 
     @Override
-    public @Nullable List<SourceRecord> poll() throws InterruptedException {
+    public boolean isCaughtUp() {
+        return idle && unconfirmed == null;
+    }
+
+    @Override
+    public long remainingRows() {
+        return remainingRecords;
+    }
+
+    @Override
+    public List<String> topics() {
+        return config != null && config.isMirror() ? List.of(config.topic()) : List.of();
+    }
+
+    @Override
+    public List<SourceEvent> read() throws InterruptedException {
         SourceConfig typed = started(config);
         if (idle) {
             long waitMs = Math.min(pauseLeftMs, POLL_WAIT_MS_MAX);
             pauseLeftMs -= waitMs;
             if (!stopped.await(waitMs, TimeUnit.MILLISECONDS) && pauseLeftMs > 0) {
-                return null;
+                return List.of();
             }
         }
         pauseLeftMs = typed.emptyPollWaitMs();
@@ -127,14 +124,15 @@ public abstract class FileSourceTask extends SourceTask {
             if (files.hasFinishedFiles() && (offsetsCommitted.getAndSet(false) || idle)) {
                 files.cleanUp();
             }
-            read(files, typed.batchSize(), batch);
-            WholeInput whole = batch.isEmpty() ? unconfirmed : null;
-            SourceRecord confirmation = whole == null ? null : whole.confirm();
-            if (confirmation != null) {
-                batch.add(confirmation);
-                unconfirmed = null;
-            }
+            fill(files, typed.batchSize(), batch);
             remainingRecords = files.remainingRecords(recordsRead, current);
+            WholeInput whole = batch.isEmpty() ? unconfirmed : null;
+            SourceEvent confirmation = whole == null ? null : whole.confirm();
+            if (confirmation != null) {
+                idle = false;
+                unconfirmed = null;
+                return List.of(confirmation);
+            }
         } catch (IOException | UncheckedIOException e) {
             ConnectException failure =
                     failure(current == null ? "the next file" : current.path().toString(), e);
@@ -149,7 +147,7 @@ public abstract class FileSourceTask extends SourceTask {
             reading.unlock();
         }
         idle = batch.isEmpty();
-        return idle ? null : batch;
+        return SourceEvent.ofRows(batch);
     }
 
     /** Has the next poll move or delete files: Connect may have one thread to commit the offsets of all tasks. */
@@ -206,7 +204,7 @@ public abstract class FileSourceTask extends SourceTask {
         }
     }
 
-    private void read(FileQueue files, int batchSize, List<SourceRecord> batch) throws IOException {
+    private void fill(FileQueue files, int batchSize, List<SourceRecord> batch) throws IOException {
         if (current == null) {
             files.lookForMore();
         }

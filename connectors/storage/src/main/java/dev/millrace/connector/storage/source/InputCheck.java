@@ -11,18 +11,16 @@ import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
-import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.Table;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.RetriableException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,26 +66,20 @@ final class InputCheck implements AutoCloseable {
         }
     }
 
-    List<SourceRecord> describe() {
+    List<Table> describe() {
         try {
             List<Location> files = list();
             RecordShape shape = files.isEmpty() ? null : format.describe(files);
-            List<String> untyped = format.untypedFields();
-            return shape == null
-                    ? List.of()
-                    : List.of(new SourceRecord(
-                            null,
-                            untyped.isEmpty() ? null : Map.of(TableDescription.UNTYPED, untyped),
-                            config().topic(),
-                            null,
-                            shape.keySchema(),
-                            null,
-                            shape.valueSchema(),
-                            null,
-                            null,
-                            config().hasMetadataHeaders()
-                                    ? new FileMetadata(files.get(0).look()).headers(1, 1)
-                                    : null));
+            if (shape == null) {
+                return List.of();
+            }
+            Table table = new Table(config().topic(), shape.keySchema(), shape.valueSchema());
+            if (config().hasMetadataHeaders()) {
+                new FileMetadata(files.get(0).look())
+                        .headers(1, 1)
+                        .forEach(table.record().headers()::add);
+            }
+            return List.of(table.withUntyped(format.untypedFields()));
         } catch (IOException e) {
             throw failure(config().inputPath(), e);
         } catch (UncheckedIOException e) {

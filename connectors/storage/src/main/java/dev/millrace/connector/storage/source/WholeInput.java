@@ -7,6 +7,7 @@ import dev.millrace.connector.storage.source.file.FileBytes;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
-import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
@@ -118,12 +118,11 @@ final class WholeInput {
     }
 
     /**
-     * Returns the record that ends the reading; null while the files are too new to tell.
+     * Returns the offset that ends the reading; null while the files are too new to tell.
      *
      * @throws RetriableException when they have changed since the start
      */
-    @Nullable
-    SourceRecord confirm() throws IOException {
+    SourceEvent.@Nullable Offset confirm() throws IOException {
         if (clock.instant().isBefore(quietAt)) {
             return null;
         }
@@ -131,6 +130,6 @@ final class WholeInput {
             throw new RetriableException("the files have changed while they were read, and are read again");
         }
         traits.put(FIELDS, format.knownFields());
-        return new SourceRecord(PARTITION, traits, null, null, null);
+        return new SourceEvent.Offset(PARTITION, traits);
     }
 }

@@ -29,6 +29,7 @@ import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.rights.PipelineRights;
 import dev.millrace.pipeline.rights.Rights;
+import dev.millrace.rows.contract.Table;
 import dev.millrace.server.UserError;
 import dev.millrace.server.config.ProcessAcls;
 import dev.millrace.server.config.RegistrySettings;
@@ -42,7 +43,6 @@ import java.util.TreeSet;
 import org.apache.commons.cli.OptionGroup;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** {@code millrace explain}: prints the topics and plain connectors that a pipeline's sources and sinks stand for. */
 public final class ExplainCommand extends ResultCommand {
@@ -152,7 +152,7 @@ public final class ExplainCommand extends ResultCommand {
         List<String> lines = new ArrayList<>();
         try (DryRun run = DryRunOptions.open(invocation, DESCRIPTION_TIMEOUT)) {
             for (DeclaredConnector source : plan.declaration().connectors()) {
-                List<SourceRecord> tables = Part.isSink(source.config())
+                List<Table> tables = Part.isSink(source.config())
                         ? List.of()
                         : DescribedTables.of(
                                 source.label(),

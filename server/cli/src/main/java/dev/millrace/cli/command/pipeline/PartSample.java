@@ -3,13 +3,13 @@ package dev.millrace.cli.command.pipeline;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.connect.worker.preview.Sample;
+import dev.millrace.rows.contract.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceRecord;
 
 /** Reads from a connector for a command, and words its errors for the user. */
 record PartSample(DryRun run, Map<String, String> config, UnaryOperator<String> words) {
@@ -28,7 +28,7 @@ record PartSample(DryRun run, Map<String, String> config, UnaryOperator<String> 
         return records;
     }
 
-    List<SourceRecord> tables() {
+    List<Table> tables() {
         return worded(() -> run.describe(config));
     }
 

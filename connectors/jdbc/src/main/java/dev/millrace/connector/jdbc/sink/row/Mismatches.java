@@ -17,7 +17,10 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
-import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.type.ValueType;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,8 +43,6 @@ import org.apache.kafka.connect.sink.SinkRecord;
  * A column that holds only some values of its field gets a warning.
  */
 public final class Mismatches {
-
-    public static final String WARNING = "warning: ";
 
     private static final Set<Kind> NUMBERS = EnumSet.of(Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
     private static final Set<ValueType> COUNTS = EnumSet.of(
@@ -69,7 +70,7 @@ public final class Mismatches {
     private final RowRules rules;
     private final Tables tables;
     private final Shapes shapes;
-    private final List<String> found = new ArrayList<>();
+    private final List<Problem> found = new ArrayList<>();
 
     public Mismatches(Database database, Dialect dialect, RowRules rules, Tables tables) {
         this.database = database;
@@ -79,27 +80,36 @@ public final class Mismatches {
         this.shapes = new Shapes(rules, tables);
     }
 
-    /** Takes a record with the schemas of a table's rows, and returns a line for each problem. */
-    public List<String> of(SinkRecord described) {
+    public List<Problem> of(Table source) {
+        SinkRecord described = source.record();
         found.clear();
         try {
             SinkRecord row = new RowIds(rules, tables, shapes).replace(withValues(described));
             Shape shape = shapes.of(row, !hasOpenKey(described));
             Catalog.Table table = tables.find(shape.table());
             if (table == null) {
-                found.addAll(tables.alterations().obstaclesToCreation(shape));
+                tables.alterations().obstaclesToCreation(shape).forEach(this::refuse);
                 database.call(handle -> engine.lackedRightToCreate(handle, shape.table()))
-                        .ifPresent(right -> found.add("table " + shape.table()
+                        .ifPresent(right -> refuse("table " + shape.table()
                                 + " can't be created by this user; create it, or GRANT " + right));
             } else if (!tables.isCleared(table.name(), described)
-                    && (described.headers().lastWithName(Mirror.ENABLE) == null
-                            || !tables.followsMirror(table.name(), described))) {
+                    && (!source.isMirrored() || !tables.followsMirror(table.name(), described))) {
                 compare(shape, table);
             }
         } catch (RowException | ConnectException e) {
-            found.add("topic " + described.topic() + ": " + e.getMessage());
+            refuse("topic " + described.topic() + ": " + e.getMessage());
         }
-        return found.stream().map(Printable::line).toList();
+        return found.stream()
+                .map(problem -> problem.about(Term.table(described.originalTopic())))
+                .toList();
+    }
+
+    private void refuse(String line) {
+        found.add(Problem.of(Code.TABLE_MISMATCH, Printable.line(line)));
+    }
+
+    private void warn(String line) {
+        found.add(Problem.of(Code.TABLE_MISMATCH, Printable.line(line)).asWarning());
     }
 
     /** Returns whether only the rows tell the columns of the key, as for most results of jobs. */
@@ -138,7 +148,7 @@ public final class Mismatches {
             TableColumn column = name == null ? null : table.columns().get(name);
             if (column == null) {
                 Stream.ofNullable(tables.alterations().obstacleToAddition(table, input.column(), shape))
-                        .forEach(found::add);
+                        .forEach(this::refuse);
             } else {
                 written.add(column.name());
                 compare(table.name(), column, input.column());
@@ -155,7 +165,7 @@ public final class Mismatches {
                     && !mayBeOfKey(column, shape.record())
                     && rules.action() != SinkRow.Action.UPDATE
                     && !tables.relaxes(table.name())) {
-                found.add(place(table.name(), column) + " needs a value, and the rows of "
+                refuse(place(table.name(), column) + " needs a value, and the rows of "
                         + shape.record().topic()
                         + " have no such field; give it a default, allow null, or add the field with select");
             }
@@ -164,7 +174,7 @@ public final class Mismatches {
                 && !key.isEmpty()
                 && !key.contains(null)
                 && lacksUniqueKey(table, key, !shape.groups().isEmpty())) {
-            found.add("table " + table.name() + " has no primary key or unique constraint on just " + key
+            refuse("table " + table.name() + " has no primary key or unique constraint on just " + key
                     + ", the key of the rows; add one, or choose its own key");
         }
     }
@@ -182,13 +192,12 @@ public final class Mismatches {
                 : TIMES.containsKey(given) && (NUMBERS.contains(type.kind()) || type.kind() == Kind.BOOLEAN);
         if (cannotHold(type, given)
                 || (mixesTimes && samples(given).allMatch(sample -> refuses(type, field.type(), sample)))) {
-            found.add(mismatch + "; change the column's type, or convert the field with select");
+            refuse(mismatch + "; change the column's type, or convert the field with select");
         } else if (mixesTimes && type.kind() == Kind.WHOLE_NUMBER) {
-            found.add(WARNING + mismatch
+            warn(mismatch
                     + ", so it gets a count since 1970; change the column's type, or convert the field with select");
         } else if (mayNotHold(type, field.type(), given) && !tables.mayGrow(table, column)) {
-            found.add(WARNING + mismatch
-                    + ", so it may refuse values; widen the column, or convert the field with select");
+            warn(mismatch + ", so it may refuse values; widen the column, or convert the field with select");
         }
     }
 

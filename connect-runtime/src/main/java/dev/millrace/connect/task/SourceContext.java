@@ -1,4 +1,4 @@
-package dev.millrace.connect.worker;
+package dev.millrace.connect.task;
 
 import java.util.Map;
 import org.apache.kafka.common.metrics.PluginMetrics;

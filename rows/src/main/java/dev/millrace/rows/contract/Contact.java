@@ -1,36 +1,23 @@
-package dev.millrace.connector.support;
+package dev.millrace.rows.contract;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
- * A plugin's contact with its system, as the metrics {@code outage}, {@code waiting-ms} and {@code long-work}. They show a worker the retries and waits
+ * A plugin's contact with its system. It shows a worker the retries and waits
  * that no call of the worker meets, such as those of a reading thread. Each thread or other party has its own entry. Thread-safe.
  */
 public final class Contact {
 
+    /** A connector or task whose contact the worker watches. */
+    public interface Owner {
+        Contact contact();
+    }
+
     private final Map<Object, String> errors = new ConcurrentHashMap<>();
     private final Map<Object, Long> requestsNs = new ConcurrentHashMap<>();
     private volatile boolean longWork;
-
-    /**
-     * Returns a contact that the worker sees, if it has metrics for plugins.
-     *
-     * @param ofContext see {@link Gauges#of}
-     */
-    public static Contact shownIn(Supplier<?> ofContext) {
-        var contact = new Contact();
-        Gauges gauges = Gauges.of(ofContext);
-        gauges.add("outage", "The error that is being retried, or empty.", contact::outage);
-        gauges.add("waiting-ms", "The age of the oldest request without an answer.", contact::waitingMs);
-        gauges.add(
-                "long-work",
-                "1 while a call waits for work that may take hours, else 0.",
-                () -> contact.longWork ? 1 : 0);
-        return contact;
-    }
 
     /** Notes an error after which the party tries again. */
     public void onRetry(Object party, String error) {
@@ -60,6 +47,10 @@ public final class Contact {
     public void onLongWork(Object party) {
         longWork = true;
         onRequestEnd(party);
+    }
+
+    public boolean doesLongWork() {
+        return longWork;
     }
 
     public void onCallEnd() {

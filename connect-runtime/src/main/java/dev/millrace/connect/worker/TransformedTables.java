@@ -3,53 +3,58 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.connect.Zeros;
+import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableTransform;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The description of a topic's records on its way from a source to a reader.
- *
- * @param record has the topic, schemas and headers, and neither key nor value
- * @param mayHaveNoRows whether the table is empty, or a filter may drop all of its records
- */
-record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
+/** Derives the description that a table has after a connector's transformations and converters. */
+final class TransformedTables {
 
     private static final String KAFKA = "org.apache.kafka.connect.transforms.";
-    private static final String OWN = "dev.millrace.connector.transforms.";
 
-    /** The transformations whose topics and schemas don't depend on the values. */
+    /** Kafka's transformations whose topics and schemas don't depend on the values. */
     private static final Set<String> PREDICTABLE = Set.of(
             KAFKA + "RegexRouter",
             KAFKA + "ValueToKey",
             KAFKA + "ReplaceField$Key",
             KAFKA + "ReplaceField$Value",
-            KAFKA + "Flatten$Value",
-            OWN + "TargetName",
-            OWN + "DropKey",
-            OWN + "ExpressionMapping");
+            KAFKA + "Flatten$Value");
 
-    private static final Logger LOG = LoggerFactory.getLogger(DescribedTable.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TransformedTables.class);
     private static final String BY_TOPIC = KAFKA + "predicates.TopicNameMatches";
 
+    private TransformedTables() {}
+
     /** Returns the description after a connector's transformations; null if only their results would tell it. */
-    @Nullable
-    DescribedTable after(Map<String, String> config, ConfiguredPlugins plugins) {
-        DescribedTable table = this;
+    static @Nullable Table after(Table read, Map<String, String> config, ConfiguredPlugins plugins) {
+        Table table = read;
         for (String alias : ConnectorDefinition.list(config.get(ConnectorDefinition.TRANSFORMS))) {
-            table = table == null ? null : table.after(alias, config, plugins);
+            table = table == null ? null : after(table, alias, config, plugins);
         }
-        return table;
+        // Without any values, the columns that transformations add have no types either.
+        boolean isBlank = !read.untyped().isEmpty() && read.untyped().containsAll(columns(read));
+        return table != null && isBlank ? table.withUntyped(columns(table)) : table;
     }
 
-    private @Nullable DescribedTable after(String alias, Map<String, String> config, ConfiguredPlugins plugins) {
+    private static List<String> columns(Table table) {
+        return table.record().valueSchema().fields().stream().map(Field::name).toList();
+    }
+
+    private static @Nullable Table after(
+            Table table, String alias, Map<String, String> config, ConfiguredPlugins plugins) {
+        SinkRecord record = table.record();
         Map<String, String> step =
                 ConnectorDefinition.withPrefix(ConnectorDefinition.TRANSFORMS + "." + alias + ".", config);
         if (step.containsKey("predicate")) {
@@ -59,23 +64,24 @@ record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
                 return null;
             }
             if (record.topic().matches(value(predicate, "pattern")) == Boolean.parseBoolean(value(step, "negate"))) {
-                return this;
+                return table;
             }
         }
-        String type = value(step, "type");
-        if (type.equals(OWN + "ExpressionFilter")) {
-            return new DescribedTable(record, true);
+        Transformation<?> kind = plugins.transformation(alias, step);
+        if (kind instanceof TableTransform<?> own && own.isFilter()) {
+            return table.withMayBeEmpty(true);
         }
-        if (!PREDICTABLE.contains(type)) {
+        if (!(kind instanceof TableTransform) && !PREDICTABLE.contains(value(step, "type"))) {
             return null;
         }
         Map<String, String> alone = new HashMap<>(config);
         alone.put(ConnectorDefinition.TRANSFORMS, alias);
-        alone.put(ConnectorDefinition.TRANSFORMS + "." + alias + ".schemas.only", "true");
         try (Transformations<SinkRecord> transformation = plugins.transformations(alone)) {
-            SinkRecord result =
-                    transformation.apply(with(record, zero(record.keySchema()), zero(record.valueSchema())));
-            return result == null ? null : new DescribedTable(with(result, null, null), mayHaveNoRows);
+            SinkRecord madeUp = with(record, zero(record.keySchema()), zero(record.valueSchema()));
+            SinkRecord result = transformation.links().get(0).transformation() instanceof TableTransform<SinkRecord> own
+                    ? own.describe(madeUp)
+                    : transformation.apply(madeUp);
+            return result == null ? null : table.withRecord(with(result, null, null));
         } catch (ConnectException e) {
             LOG.debug("The first row of {} reports this: {}", record.topic(), e.getMessage());
             return null;
@@ -95,14 +101,14 @@ record DescribedTable(SinkRecord record, boolean mayHaveNoRows) {
     }
 
     /** Returns the description for records that lose their schemas. Its fields are text, which may stand for any value. */
-    DescribedTable withoutTypes() {
+    static Table withoutTypes(Table table) {
+        SinkRecord record = table.record();
         Schema rows = record.valueSchema();
         if (rows == null || rows.type() != Schema.Type.STRUCT) {
-            return this;
+            return table;
         }
         SchemaBuilder names = SchemaBuilder.struct();
         rows.fields().forEach(field -> names.field(field.name(), Schema.OPTIONAL_STRING_SCHEMA));
-        return new DescribedTable(
-                record.newRecord(record.topic(), 0, null, null, names.build(), null, null), mayHaveNoRows);
+        return table.withRecord(record.newRecord(record.topic(), 0, null, null, names.build(), null, null));
     }
 }

@@ -1,0 +1,102 @@
+package dev.millrace.connect.task;
+
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
+import org.apache.kafka.connect.source.SourceTaskContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current instance of a source's task. A {@link TableSourceTask} tells its state itself, and any other task may tell it in its documented
+ * metrics. One thread reads the task, and any thread its state.
+ */
+public final class SourceInstance {
+
+    private final Metrics registry;
+    private final PluginMetrics metrics;
+    private volatile @Nullable SourceTask task;
+
+    /** @param metrics the task's part of the registry */
+    public SourceInstance(Metrics registry, PluginMetrics metrics) {
+        this.registry = registry;
+        this.metrics = metrics;
+    }
+
+    /** @param mirrorCluster null unless the worker compares the task's rows */
+    public void start(SourceTask next, SourceTaskContext context, @Nullable String mirrorCluster) {
+        task = next;
+        next.initialize(context);
+        if (mirrorCluster != null && next instanceof TableSourceTask tables) {
+            tables.initializeMirror(mirrorCluster);
+        }
+        next.start(context.configs());
+    }
+
+    boolean isStarted() {
+        return task != null;
+    }
+
+    List<SourceEvent> read() throws InterruptedException {
+        return task instanceof TableSourceTask tables
+                ? tables.read()
+                : SourceEvent.ofRows(
+                        Objects.requireNonNullElse(Objects.requireNonNull(task).poll(), List.of()));
+    }
+
+    /** Returns the next rows, for a reader that stores no offsets. */
+    public List<SourceRecord> readRows() throws InterruptedException {
+        return read().stream()
+                .flatMap(event -> event instanceof SourceEvent.Rows rows ? rows.records().stream() : Stream.empty())
+                .toList();
+    }
+
+    /** Returns empty if the task does not tell. */
+    public Optional<Boolean> isCaughtUp() {
+        return task instanceof TableSourceTask tables
+                ? Optional.of(tables.isCaughtUp())
+                : metric("caught-up", Number.class).map(flag -> flag.intValue() != 0);
+    }
+
+    public long remainingRows() {
+        return task instanceof TableSourceTask tables
+                ? tables.remainingRows()
+                : metric("records-remaining", Number.class).orElse(-1).longValue();
+    }
+
+    public List<String> topics() {
+        return task instanceof TableSourceTask tables
+                ? tables.topics()
+                : Stream.of(metric("topics", String.class).orElse("").split(",", -1))
+                        .map(String::strip)
+                        .filter(topic -> !topic.isEmpty())
+                        .toList();
+    }
+
+    public List<String> topicsToCreate() {
+        return task instanceof TableSourceTask tables ? tables.topicsToCreate() : List.of();
+    }
+
+    private <T> Optional<T> metric(String name, Class<T> type) {
+        return Optional.ofNullable(registry.metric(metrics.metricName(name, "", new LinkedHashMap<>())))
+                .map(Metric::metricValue)
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    public void stop() {
+        SourceTask started = task;
+        task = null;
+        if (started != null) {
+            started.stop();
+        }
+    }
+}

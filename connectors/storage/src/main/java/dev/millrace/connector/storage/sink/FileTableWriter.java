@@ -1,0 +1,229 @@
+package dev.millrace.connector.storage.sink;
+
+import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.TableWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes records to files. The worker commits the offsets of finished files only; after a crash, the manifests of the
+ * partitions tell where to go on.
+ */
+final class FileTableWriter implements TableWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileTableWriter.class);
+
+    private static final long OUTAGE_PAUSE_MS = 5_000;
+    private static final long PROBE_INTERVAL_MS = 5_000;
+
+    private final SinkTaskContext context;
+    private final TaskParts parts;
+    private final LongSupplier clockMs;
+    private final Map<TopicPartition, PartitionOutput> partitions = new HashMap<>();
+    private long probedMs;
+
+    /** @throws ConnectException in one line, when the folder can't be used */
+    FileTableWriter(SinkFormat format, SinkTaskContext context, LongSupplier clockMs) {
+        this.context = context;
+        this.clockMs = clockMs;
+        SinkConfig config = format.config();
+        probedMs = clockMs.getAsLong();
+        var memory = new MemoryLimit(format.writerBytes()
+                + config.compression().writerBytes()
+                + config.output().stagingBytes());
+        parts = new TaskParts(
+                format,
+                UUID.randomUUID().toString(),
+                new RefusedRecords(context.errantRecordReporter()),
+                memory,
+                clockMs);
+        try {
+            config.output().create();
+        } catch (IOException e) {
+            config.close();
+            throw report(e);
+        }
+    }
+
+    private ConnectException report(IOException failure) {
+        return parts.format().config().output().explain(failure);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> prepare(Collection<TopicPartition> assigned) {
+
+        Map<String, String> topicIds = TableSinkContext.of(context).topicIdsOf(assigned);
+        Map<TopicPartition, Long> stored = new HashMap<>();
+        Set<TopicPartition> withoutManifest = new HashSet<>();
+        for (TopicPartition partition : assigned) {
+            PartitionOutput files = parts.format().config().isTable(partition.topic())
+                    ? new TableFile(parts, partition)
+                    : new PartitionFiles(parts, partition);
+            long readFrom;
+            try {
+                readFrom = files.open(topicIds.get(partition.topic()));
+            } catch (IOException e) {
+                throw report(e);
+            }
+            partitions.put(partition, files);
+            if (readFrom >= 0) {
+                stored.put(partition, readFrom);
+            }
+            if (files instanceof PartitionFiles rows && rows.lackedManifest()) {
+                withoutManifest.add(partition);
+            }
+        }
+        warnOfDeletedOutput(withoutManifest);
+        return stored;
+    }
+
+    /** If the folder was deleted with its manifests, only the worker knows of the earlier runs. */
+    private void warnOfDeletedOutput(Set<TopicPartition> withoutManifest) {
+        SinkConfig config = parts.format().config();
+        if (!withoutManifest.isEmpty()
+                && config.replacesFiles()
+                && !TableSinkContext.of(context).begun(withoutManifest).isEmpty()) {
+            LOG.warn(
+                    "{} lacks the files of an earlier run, and their rows are not written again; to write all rows, reset the connector's offsets (in a run or copy, with --fresh)",
+                    config.output().folder());
+        }
+    }
+
+    /** @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable */
+    @Override
+    public void write(Collection<SinkRecord> records) {
+        MemoryLimit memory = parts.memory();
+        try {
+            if (partitions.values().stream().anyMatch(TableFile.class::isInstance)) {
+                for (SinkRecord record : records) {
+                    files(record).preview(record);
+                }
+            }
+            SinkRecord previous = null;
+            PartitionOutput output = null;
+            for (SinkRecord record : records) {
+                output = output != null && haveSamePartition(record, previous) ? output : files(record);
+                previous = record;
+                memory.enforce(partitions.values());
+                memory.onTaken(output.add(record));
+            }
+            long waitMs = Long.MAX_VALUE;
+            for (PartitionOutput files : partitions.values()) {
+                waitMs = Math.min(waitMs, files.finishDue());
+            }
+            if (waitMs < Long.MAX_VALUE) {
+                maybeProbe();
+                context.timeout(waitMs); // Wakes the worker when the next file is due.
+            } else {
+                probedMs = clockMs.getAsLong();
+            }
+        } catch (IOException e) {
+            context.timeout(OUTAGE_PAUSE_MS);
+            throw report(e);
+        }
+        partitions.forEach((partition, files) -> {
+            if (files.takeRewind()) {
+                context.offset(partition, 0);
+            }
+        });
+    }
+
+    /** Open files gather their rows without the store, so its outage would show only when they are finished. */
+    private void maybeProbe() throws IOException {
+        if (clockMs.getAsLong() - probedMs < PROBE_INTERVAL_MS) {
+            return;
+        }
+        SinkConfig config = parts.format().config();
+        try {
+            config.output().exists(config.manifestFolder());
+        } catch (IOException e) {
+            if (config.output().isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("The store has refused a look; finishing a file shows whether that matters", e);
+        }
+        probedMs = clockMs.getAsLong();
+    }
+
+    private static boolean haveSamePartition(SinkRecord record, @Nullable SinkRecord other) {
+        return other != null
+                && record.originalKafkaPartition().equals(other.originalKafkaPartition())
+                && record.originalTopic().equals(other.originalTopic());
+    }
+
+    private PartitionOutput files(SinkRecord record) {
+        TopicPartition partition = new TopicPartition(record.originalTopic(), record.originalKafkaPartition());
+        return Objects.requireNonNull(partitions.get(partition), "a record of a partition that is not open");
+    }
+
+    /**
+     * Finishes all open files.
+     *
+     * @throws org.apache.kafka.connect.errors.RetriableException when the disk is full, or the store is unavailable
+     */
+    @Override
+    public void finish() {
+        try {
+            for (PartitionOutput files : partitions.values()) {
+                files.finishOpen();
+            }
+        } catch (IOException e) {
+            throw report(e);
+        }
+    }
+
+    @Override
+    public Map<TopicPartition, OffsetAndMetadata> commit(Map<TopicPartition, OffsetAndMetadata> delivered) {
+        Map<TopicPartition, OffsetAndMetadata> committable = new HashMap<>();
+        delivered.forEach((partition, offset) -> {
+            PartitionOutput files = partitions.get(partition);
+            if (files != null) {
+                pass(files, offset.offset());
+                long safe = files.committable(offset.offset());
+                committable.put(partition, safe == offset.offset() ? offset : new OffsetAndMetadata(safe));
+            }
+        });
+        return committable;
+    }
+
+    private static void pass(PartitionOutput files, long delivered) {
+        try {
+            files.passRecordsWithoutRow(delivered);
+        } catch (IOException e) {
+            LOG.debug("Offset stored with the next file", e);
+        }
+    }
+
+    @Override
+    public void release(Collection<TopicPartition> revoked) {
+        for (TopicPartition partition : revoked) {
+            PartitionOutput files = partitions.remove(partition);
+            if (files != null) {
+                files.close();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        release(new ArrayList<>(partitions.keySet()));
+
+        parts.format().config().close();
+    }
+}

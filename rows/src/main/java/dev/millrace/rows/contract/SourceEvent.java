@@ -1,0 +1,62 @@
+package dev.millrace.rows.contract;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.connect.source.SourceRecord;
+
+/**
+ * The output of a {@link TableSourceTask}. Any task returns {@link Rows}, and a mirror's may store an {@link Offset}. The other events come
+ * from a mirror that follows a log. It reads a table again where the log does not tell its rows, one reading at a time.
+ */
+public sealed interface SourceEvent {
+
+    /** Rows as they are read from tables. */
+    record Rows(List<SourceRecord> records) implements SourceEvent {}
+
+    /** Stores a source offset in the transaction of the records before it. */
+    record Offset(Map<String, ?> partition, Map<String, ?> value) implements SourceEvent {}
+
+    /** Announces that the task follows a log, and so has no end. It is the first event, and alone in its batch. */
+    record Follow() implements SourceEvent {}
+
+    /** Whole rows and tombstones, in the order of the log. */
+    record Changes(List<SourceRecord> records) implements SourceEvent {}
+
+    /** Deletes all rows of these topics, as a change. */
+    record Truncate(List<String> topics) implements SourceEvent {}
+
+    /** Marks a position: the changes before it are whole transactions, so the source has had this state. */
+    record Commit() implements SourceEvent {}
+
+    /** Begins a reading, to which the next {@link Rows} belong. */
+    record Read(List<String> topics, Kind kind) implements SourceEvent {
+        public enum Kind {
+            /** The tables get no changes until the reading's end. */
+            WHOLE,
+            /** The changes of the one table go on. A key's change wins over its read row. */
+            AMID_CHANGES,
+            /** The rows follow those of the last stored {@link Progress}. */
+            RESUMED
+        }
+    }
+
+    /** Stores an offset if the reading's rows so far are sent, as those of a new topic are. */
+    record Progress(String topic, Offset offset) implements SourceEvent {}
+
+    /** Ends the reading. Later events wait for its comparison with the topics, whose differences belong to the next {@link Commit}. */
+    record Compare(List<String> topics) implements SourceEvent {}
+
+    /** Ends the reading. Later changes go on during its comparison, after which the offset is stored. */
+    record CompareAside(List<String> topics, Offset done) implements SourceEvent {}
+
+    /** Abandons the reading or its comparison. */
+    record Cancel() implements SourceEvent {}
+
+    /** Tells that the topics have once been equal to their tables. */
+    record CaughtUp() implements SourceEvent {}
+
+    /** Returns the event for a batch of rows; none for an empty one. */
+    static List<SourceEvent> ofRows(List<SourceRecord> records) {
+        return records.isEmpty() ? List.of() : List.of(new Rows(records));
+    }
+}

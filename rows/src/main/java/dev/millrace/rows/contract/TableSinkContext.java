@@ -1,0 +1,44 @@
+package dev.millrace.rows.contract;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.sink.SinkTaskContext;
+
+/** The services that Millrace's worker adds to the context of a sink task. The defaults are the answers on Kafka Connect. Task's thread only. */
+public interface TableSinkContext {
+
+    static TableSinkContext of(SinkTaskContext context) {
+        return context instanceof TableSinkContext own ? own : new TableSinkContext() {};
+    }
+
+    /** Returns the known ids of the partitions' topics, by name. They tell a sink that stores its offsets when a topic was created again. */
+    default Map<String, String> topicIdsOf(Collection<TopicPartition> partitions) {
+        return Map.of();
+    }
+
+    /** Returns false if a topic is known to lack this partition. */
+    default boolean exists(TopicPartition partition) {
+        return true;
+    }
+
+    /** Returns the partitions of which the connector has committed records. */
+    default Set<TopicPartition> begun(Set<TopicPartition> partitions) {
+        return Set.of();
+    }
+
+    /** Asks for batches that end at a {@link SourceEvent.Commit} of their mirrors. Returns a live view of the topics that have had such changes. */
+    default Set<String> requestWholeTransactions() {
+        return Set.of();
+    }
+
+    /**
+     * Reports a row that the target refuses, in a sink that has requested whole transactions. After true, the task throws a
+     * RetriableException. Once a later record supersedes the row, the worker closes and opens the partitions, and goes on without it.
+     */
+    default boolean awaitCorrection(SinkRecord refused) {
+        return false;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.millrace.rows.contract;
+
+import dev.millrace.rows.connect.verify.RereadableSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A source connector or job that writes tables. The worker calls these methods on an instance that it has not started. */
+public interface TableSource extends RereadableSource {
+
+    /**
+     * Lists and describes the tables, without those whose columns are not known yet. Changes nothing.
+     *
+     * @throws org.apache.kafka.common.KafkaException when the source can't be read
+     */
+    List<Table> describe(Map<String, String> settings);
+
+    /** Returns whether records with equal keys are versions of one row. The worker then replays no outdated dead letter. */
+    default boolean keysIdentifyRows() {
+        return false;
+    }
+
+    @Override
+    default Optional<Map<String, String>> settingsToReread(Map<String, String> settings) {
+        return Optional.empty();
+    }
+
+    /**
+     * Removes the things that the source's system keeps for a deleted mirror, such as a replication slot.
+     *
+     * @param cluster as in {@link TableSourceTask#initializeMirror}
+     * @return a line for each thing that is dropped or kept
+     */
+    default List<String> release(
+            Map<String, String> settings, String cluster, Map<Map<String, ?>, Map<String, ?>> offsets) {
+        return List.of();
+    }
+}
