@@ -1,26 +1,35 @@
 package dev.millrace.rows;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A value that a conversion would change. Names the field and the cause, never the value. Has no stack trace, since a
  * wrong topic has many such values.
  */
-public final class ValueException extends Exception {
+public final class ValueException extends Exception implements Problem.Carrier {
     private final @Nullable String path;
     private final @Nullable String innermostField;
-    private final String reason;
+    private final transient Object reason;
 
-    /** Creates the exception. The reason goes on from the field's name: "has a fraction". */
-    public ValueException(String reason) {
+    /** Creates the exception. The reason, a string or a {@link Text}, goes on from the field's name: "has a fraction". */
+    public ValueException(Object reason) {
         this(null, null, reason);
     }
 
-    private ValueException(@Nullable String path, @Nullable String innermostField, String reason) {
+    private ValueException(@Nullable String path, @Nullable String innermostField, Object reason) {
         super((path == null ? "the value" : "field " + Printable.line(path)) + " " + reason, null, false, false);
         this.path = path;
         this.innermostField = innermostField;
         this.reason = reason;
+    }
+
+    /** Takes the reason from a {@linkplain Text#format template}. */
+    public static ValueException of(String template, @Nullable Object... values) {
+        return new ValueException(Text.format(template, values));
     }
 
     /** Returns this failure as one of a field, or of a nested field within it. */
@@ -32,12 +41,12 @@ public final class ValueException extends Exception {
 
     /** Returns this failure with advice after its reason. */
     public ValueException withRemedy(String remedy) {
-        return new ValueException(path, innermostField, reason + ": " + remedy);
+        return new ValueException(path, innermostField, Text.format("{}: {}", reason, remedy));
     }
 
     /** Returns the cause without the field. */
     public String reason() {
-        return reason;
+        return reason.toString();
     }
 
     /** Returns the field that holds the value itself; null for a whole key or value. */
@@ -49,5 +58,12 @@ public final class ValueException extends Exception {
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());
+    }
+
+    @Override
+    public Problem problem() {
+        return path == null
+                ? Problem.of(Code.BAD_ROW, "the value ", reason)
+                : Problem.of(Code.BAD_ROW, "field ", Term.column(Printable.line(path)), " ", reason);
     }
 }

@@ -14,6 +14,9 @@ import dev.millrace.connector.elasticsearch.task.Warnings;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +112,13 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
             }
             return reader;
         } catch (IllegalArgumentException e) {
-            throw new ConnectException(
-                    "index " + shard.index() + ": " + e.getMessage()
-                            + "; delete the connector's offsets after a change of incrementing.field.name",
-                    e);
+            throw Code.STALE_OFFSETS
+                    .of(
+                            "index {}: {}; {} after a change of {incrementing.field.name}",
+                            shard.index(),
+                            Problem.from(e),
+                            Term.START_AGAIN.as("delete the connector's offsets"))
+                    .toException(e);
         }
     }
 

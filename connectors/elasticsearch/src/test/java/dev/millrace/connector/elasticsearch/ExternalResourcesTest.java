@@ -7,7 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.support.BadRowException;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -31,13 +31,13 @@ class ExternalResourcesTest {
         return new ElasticsearchSinkConfig(settings);
     }
 
-    private static Change document(ElasticsearchSinkConfig config, String topic) throws DocumentException {
+    private static Change document(ElasticsearchSinkConfig config, String topic) throws BadRowException {
         return new ChangeMaker(config.documentRules())
                 .make(new SinkRecord(topic, 0, null, "a", null, Map.of("@timestamp", "2024-03-01"), 0));
     }
 
     @Test
-    void each_topic_has_its_index() throws DocumentException {
+    void each_topic_has_its_index() throws BadRowException {
         ElasticsearchSinkConfig config = config("INDEX", "orders:shop-orders, clicks:web");
         assertThat(document(config, "orders").index()).isEqualTo("shop-orders");
         assertThat(document(config, "clicks").index()).isEqualTo("web");
@@ -46,7 +46,7 @@ class ExternalResourcesTest {
     }
 
     @Test
-    void a_data_stream_only_gets_new_documents_also_through_an_alias() throws DocumentException {
+    void a_data_stream_only_gets_new_documents_also_through_an_alias() throws BadRowException {
         ElasticsearchSinkConfig config = config("alias_datastream", "orders:shop,clicks:web");
         assertThat(document(config, "orders").action()).isEqualTo(Action.CREATE);
         assertThat(config.requiresAlias()).isTrue();

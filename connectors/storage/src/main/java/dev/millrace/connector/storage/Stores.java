@@ -9,6 +9,7 @@ import dev.millrace.connector.storage.store.s3.S3Connection;
 import dev.millrace.connector.storage.store.s3.S3Location;
 import dev.millrace.connector.storage.store.s3.S3Settings;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.problem.Problem;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -52,7 +53,7 @@ public final class Stores implements AutoCloseable {
         } catch (InvalidPathException e) {
             throw unmappable(setting, text);
         } catch (IllegalArgumentException e) {
-            throw new SettingException(setting, String.valueOf(e.getMessage()));
+            throw new SettingException(setting, Problem.from(e));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.connector.support;
 
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.RefusedConfig;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
+import org.jspecify.annotations.Nullable;
 
 /** A wrong setting. Has its name, so that validation can show the error beside the setting. */
 public final class SettingException extends ConfigException implements Problem.Carrier {
@@ -20,14 +22,14 @@ public final class SettingException extends ConfigException implements Problem.C
 
     /** Creates the exception; its message begins with the setting's name. */
     public SettingException(String setting, Object reason) {
-        super(setting + ": " + reason);
+        super(setting + ": " + Text.of(reason));
         this.setting = setting;
         this.reason = Text.of(reason);
     }
 
-    /** See {@link Text#withRemedy} for the remedy and its values. */
-    public SettingException(String setting, Object cause, String remedy, Object... values) {
-        this(setting, Text.of(cause).withRemedy(remedy, values));
+    /** Takes the reason from a {@linkplain Text#format template}. */
+    public static SettingException of(String setting, String template, @Nullable Object... values) {
+        return new SettingException(setting, Text.format(template, values));
     }
 
     /**
@@ -46,7 +48,8 @@ public final class SettingException extends ConfigException implements Problem.C
                         .filter(value -> value.name().equals(e.setting))
                         .findFirst()
                         .orElse(values.get(0))
-                        .addErrorMessage(String.valueOf(e.getMessage()));
+                        .addErrorMessage(e.getMessage());
+                return new RefusedConfig(values, e.problem());
             }
         }
         return new Config(values);
@@ -56,8 +59,8 @@ public final class SettingException extends ConfigException implements Problem.C
         return setting;
     }
 
-    public String reason() {
-        return reason.toString();
+    public Text reason() {
+        return reason;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.rows.contract.problem;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The kind of a problem. Codes name no connector, and each has a section in {@code docs/problems.md}. */
 public enum Code {
@@ -33,13 +34,17 @@ public enum Code {
         return "problems#" + name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns a problem of this kind. See {@link Text#withRemedy} for the remedy and its values. */
-    public Problem of(Object cause, String remedy, Object... values) {
-        return Problem.of(this, cause).withRemedy(remedy, values);
+    /** Returns a problem of this kind, from a {@linkplain Text#format template}. */
+    public Problem of(String template, @Nullable Object... values) {
+        return Problem.of(this, Text.format(template, values));
     }
 
-    /** Like {@link #of}, as an exception. */
-    public ProblemException error(Object cause, String remedy, Object... values) {
-        return new ProblemException(of(cause, remedy, values));
+    public ProblemException error(String template, @Nullable Object... values) {
+        return new ProblemException(of(template, values));
+    }
+
+    /** {@linkplain Problem#raise Raises} a warning of this kind. */
+    public void warn(String template, @Nullable Object... values) {
+        of(template, values).raise();
     }
 }

@@ -2,6 +2,7 @@ package dev.millrace.rows.contract.problem;
 
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,14 +63,15 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return new Problem(code, subject, warning, Text.of(parts));
     }
 
-    /** See {@link Text#withRemedy}. */
-    public Problem withRemedy(String template, @Nullable Object... values) {
-        return withText(text.withRemedy(template, values));
-    }
-
-    /** Changes the whole line, such as to hide secrets. See {@link Text#within}. */
+    /** Changes the whole line. See {@link Text#within}. */
     public Problem edit(UnaryOperator<String> change) {
         return withText(text.within(change.apply(toString())));
+    }
+
+    /** Like {@link #edit}, and drops a subject that has a secret. */
+    public Problem hide(UnaryOperator<String> secrets) {
+        boolean isSafe = subject == null || secrets.apply(subject.text()).equals(subject.text());
+        return new Problem(code, isSafe ? subject : null, warning, text).edit(secrets);
     }
 
     public Problem asWarning() {
@@ -80,10 +82,21 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return warning;
     }
 
+    public ProblemException toException(@Nullable Throwable cause) {
+        return new ProblemException(this, cause);
+    }
+
+    /** Returns an exception of another class, by its constructor. The problem is its cause. */
+    public <E extends Exception> E inside(BiFunction<String, Throwable, E> exception) {
+        return exception.apply(toString(), new ProblemException(this));
+    }
+
     /** Shows this as a warning of the connector or task whose thread calls, and logs it in the name of the calling class. */
     public void raise() {
-        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .getCallerClass();
+        String caller = StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .filter(name -> !name.startsWith(Problem.class.getPackageName()))
+                .findFirst()
+                .orElse(""));
         WarningListener.OF_THREAD.get().onRaised(asWarning(), LoggerFactory.getLogger(caller));
     }
 

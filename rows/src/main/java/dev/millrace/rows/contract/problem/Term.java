@@ -25,11 +25,13 @@ public record Term(
 
     public enum Kind {
         WORDS,
-        /** The punctuation between the cause and the remedy. */
+        /** The punctuation before a remedy. The first one ends the cause. */
         REMEDY,
         SETTING,
-        /** An item of a setting that is a list. */
-        ITEM,
+        /** Named by its file, with the number as its value. */
+        LINE,
+        /** A connector or one of its tasks. */
+        CONNECTOR,
         /** A key of a pipeline file, by its name or its path. */
         KEY,
         /** Named by the topic of its rows. */
@@ -43,13 +45,17 @@ public record Term(
         SIZE_LIMIT,
         /** The settings that set bad rows aside. */
         TOLERANCE,
+        /** The advice to set a source's bad rows aside. Named by the setting and value that only skip them. */
+        SET_ASIDE,
         START_AGAIN,
         SET_OFFSETS,
         /** Gives a sink new offsets, and keeps its rows. */
         RENAME,
         CORRECT_ROW,
-        /** Advice that only the author of a pipeline file can follow. */
-        FILE_ADVICE
+        /** Advice that needs a pipeline file. */
+        FILE_ADVICE,
+        /** Advice that needs a command line. */
+        OPTION_ADVICE
     }
 
     public record Position(int partition, long offset) {}

@@ -1,20 +1,29 @@
 package dev.millrace.rows.contract.problem;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A sentence whose settings, tables and rows stay typed, so that a front end can word them without parsing. */
 public record Text(List<Term> terms) {
-    public static final Text EMPTY = new Text(List.of());
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{(|start-again|tolerance|\\w+:|\\w+\\.(?:[^{}]|\\{})+)}|; |: (?=[a-z][^:;]*$)");
 
-    /** Joins terms and texts. Any other value becomes plain words. */
+    /** Joins terms, texts, problems and their exceptions. Any other value becomes plain words. */
     public static Text of(@Nullable Object... parts) {
         List<Term> terms = new ArrayList<>();
         for (Object part : parts) {
             if (part instanceof Text text) {
                 terms.addAll(text.terms);
+            } else if (part instanceof Problem problem) {
+                terms.addAll(problem.text().terms);
+            } else if (part instanceof Problem.Carrier carrier) {
+                terms.addAll(carrier.problem().text().terms);
             } else if (!"".equals(part)) {
                 terms.add(part instanceof Term term ? term : Term.of(Term.Kind.WORDS, String.valueOf(part), ""));
             }
@@ -22,19 +31,49 @@ public record Text(List<Term> terms) {
         return new Text(List.copyOf(terms));
     }
 
-    /** Puts a value in place of each <code>{}</code> of a constant template. Further values follow its end. */
+    /**
+     * Fills a template, such as <code>"there is no table {}; create it, or set {auto.create=true}"</code>. It must be a constant: names and
+     * other data go into the values. The remedy follows its first semicolon, or else its last colon before words.
+     *
+     * <pre>
+     * {}                          the next value, as {@link #of} takes it
+     * {batch.size}                a setting; with a value, {batch.size=1} or {field.{}.type={}}
+     * {cursor:}                   a key of a source or sink in a pipeline file
+     * {tolerance}, {start-again}  the constants of {@link Term}
+     * </pre>
+     */
     public static Text format(String template, @Nullable Object... values) {
-        String[] words = template.split("\\{}", values.length + 1);
-        Text text = of(words[0]);
-        for (int i = 0; i < values.length; i++) {
-            text = of(text, values[i], i + 1 < words.length ? words[i + 1] : "");
-        }
-        return text;
+        return fill(template, Arrays.asList(values).iterator());
     }
 
-    /** Appends a {@linkplain #format formatted} remedy. A semicolon comes before it, unless this text ends with a colon. */
-    public Text withRemedy(String template, @Nullable Object... values) {
-        return of(this, Term.of(Term.Kind.REMEDY, toString().endsWith(":") ? " " : "; ", ""), format(template, values));
+    private static Text fill(String template, Iterator<?> values) {
+        List<@Nullable Object> parts = new ArrayList<>();
+        int end = 0;
+        for (Matcher found = PLACEHOLDER.matcher(template); found.find(); end = found.end()) {
+            parts.add(template.substring(end, found.start()));
+            parts.add(
+                    found.group(1) == null
+                            ? Term.of(Term.Kind.REMEDY, found.group(), "")
+                            : part(found.group(1), values));
+        }
+        parts.add(template.substring(end));
+        return of(parts.toArray());
+    }
+
+    private static @Nullable Object part(String placeholder, Iterator<?> values) {
+        return switch (placeholder) {
+            case "" -> values.hasNext() ? values.next() : "{}";
+            case "tolerance" -> Term.TOLERANCE;
+            case "start-again" -> Term.START_AGAIN;
+            default -> {
+                String[] sides = placeholder.split("=", 2);
+                String name = fill(sides[0], values).toString();
+                if (sides.length == 2) {
+                    yield Term.setting(name, fill(sides[1], values));
+                }
+                yield placeholder.endsWith(":") ? Term.key(name.replace(":", "")) : Term.setting(name);
+            }
+        };
     }
 
     /**

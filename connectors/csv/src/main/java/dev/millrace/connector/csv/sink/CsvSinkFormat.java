@@ -8,10 +8,10 @@ import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.row.Columns;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.storage.store.local.FileOpener;
 import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.support.BadRowException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -75,20 +75,20 @@ public final class CsvSinkFormat implements SinkFormat {
         private FileLayout layout = new Layout(NO_HEADER, List.of());
 
         @Override
-        public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
+        public byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException {
             try {
                 columns.read(record, known, row);
                 byte[] text = printer.row(row);
                 addColumns();
                 return text;
-            } catch (RecordException e) {
+            } catch (BadRowException e) {
                 known.shrinkTo(layout.width());
                 throw e;
             }
         }
 
         @Override
-        public void describe(SinkRecord blank, RecordColumns columns) throws RecordException {
+        public void describe(SinkRecord blank, RecordColumns columns) throws BadRowException {
             try {
                 columns.read(blank, known, row);
                 addColumns();
@@ -97,7 +97,7 @@ public final class CsvSinkFormat implements SinkFormat {
             }
         }
 
-        private void addColumns() throws RecordException {
+        private void addColumns() throws BadRowException {
             if (known.count() > layout.width()) {
                 layout = new Layout(
                         config.hasHeader() ? printer.header(known) : NO_HEADER,

@@ -40,12 +40,12 @@ public final class DatagenSourceConfig extends AbstractConfig {
         // The parsed setting is trimmed, which would shift the first line against the others.
         String inline = settings.getOrDefault(DatagenSettings.DESCRIPTION, "");
         if (file.isEmpty() == inline.isBlank()) {
-            throw new SettingException(
+            throw SettingException.of(
                     DatagenSettings.DESCRIPTION,
-                    "set either description or description.file"
-                            + (AVRO_SETTINGS.stream().anyMatch(settings::containsKey)
-                                    ? "; quickstarts and Avro schemas are not supported"
-                                    : ""));
+                    "set either description or {description.file}{}",
+                    AVRO_SETTINGS.stream().anyMatch(settings::containsKey)
+                            ? "; quickstarts and Avro schemas are not supported"
+                            : "");
         }
         yaml = file.isEmpty() ? inline : read(file);
         String keyField = getString(DatagenSettings.KEY_FIELD);

@@ -52,8 +52,9 @@ public final class ConnectionConfig {
             URI url = new URI(text.strip());
             if (url.getHost() != null && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
                 if (url.getUserInfo() != null) {
-                    throw new SettingException(
-                            ConnectionSettings.URL, "put the user into connection.username and connection.password");
+                    throw SettingException.of(
+                            ConnectionSettings.URL,
+                            "put the user into {connection.username} and {connection.password}");
                 }
                 return url;
             }

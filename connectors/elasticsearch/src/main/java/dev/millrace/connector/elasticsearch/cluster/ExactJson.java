@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -39,7 +40,9 @@ public final class ExactJson {
         try (JsonParser parser = new Decimals(bounded.createParser(text))) {
             JsonNode json = JSON.readTree(parser);
             if (json == null) {
-                throw new IOException("the response is empty: is connection.url that of another service?");
+                throw Code.INVALID_SETTING
+                        .of("the response is empty: is {connection.url} that of another service?")
+                        .inside(IOException::new);
             }
             long bytes = parser.currentLocation().getByteOffset();
             return new Rest.Answer(json, Math.max(bytes, parser.currentTokenCount() * BYTES_PER_TOKEN));

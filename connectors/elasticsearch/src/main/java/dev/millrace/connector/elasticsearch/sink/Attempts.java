@@ -7,6 +7,9 @@ import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Statuses;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.elasticsearch.client.ResponseException;
@@ -16,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /** Counts the failures in a row of one lane, pauses after each, and decides when to give up. One thread. */
 final class Attempts {
 
-    static final String RIGHTS =
-            "; check connection.username and connection.password, and the rights to write and create indexes";
+    static final Text RIGHTS = Text.format(
+            "; check {connection.username} and {connection.password}, and the rights to write and create indexes");
 
     private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
     private static final int DOUBTFUL_MAX = 5;
@@ -68,9 +71,11 @@ final class Attempts {
                 : Statuses.isTemporary(status) || message.contains("cluster_block_exception");
         boolean isUnanswered = status == 0 && !(failure instanceof TooLargeException);
         if (!passes && !isUnanswered && (!Statuses.isDoubtful(status) || ++doubtful > DOUBTFUL_MAX)) {
-            String remedy = status == 401 || status == 403 ? RIGHTS : "";
-            throw new ConnectException(
-                    "Elasticsearch refused a request with status " + status + ": " + message + remedy, failure);
+            String cause = "Elasticsearch refused a request with status " + status + ": " + message;
+            throw (status == 401 || status == 403
+                            ? Problem.of(Code.ACCESS_DENIED, cause, RIGHTS)
+                            : Problem.of(Code.OTHER, cause))
+                    .toException(failure);
         }
         pause(message);
     }
@@ -87,7 +92,7 @@ final class Attempts {
 
     private void pause(String error) throws InterruptedException {
         if (++failures > retries.max()) {
-            throw new ConnectException("given up after " + retries.max() + " retries (max.retries): " + error);
+            throw Code.UNREACHABLE.error("given up after {} retries ({max.retries}): {}", retries.max(), error);
         }
         long pauseMs = retries.pauseMs(failures, ThreadLocalRandom.current().nextDouble());
         LOG.info("Sending again: failures={} pauseMs={} error={}", failures, pauseMs, error);

@@ -7,8 +7,9 @@ import dev.millrace.connector.elasticsearch.sink.BulkOutcomes.Outcome;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,8 +75,8 @@ final class BulkSender {
                     return null;
                 }
                 return new Document(delivery, json, base);
-            } catch (DocumentException e) {
-                refuse(delivery, e.reason());
+            } catch (BadRowException e) {
+                refuse(delivery, e);
                 return null;
             } catch (IOException e) {
                 attempts.awaitAfter(e);
@@ -118,8 +119,10 @@ final class BulkSender {
     /** Returns the documents to send again, after the pause for that. */
     private List<Document> handle(List<Document> sent, List<BulkResponseItem> items) throws InterruptedException {
         if (items.size() != sent.size()) {
-            throw new ConnectException("Elasticsearch answered " + items.size() + " of " + sent.size()
-                    + " changes: is connection.url that of another service?");
+            throw Code.INVALID_SETTING.error(
+                    "Elasticsearch answered {} of {} changes: is {connection.url} that of another service?",
+                    items.size(),
+                    sent.size());
         }
         Outcome[] outcomes = BulkOutcomes.of(sent.stream().map(Document::change).toList(), items, namesIndexByFields);
         List<Document> again = new ArrayList<>();
@@ -145,10 +148,13 @@ final class BulkSender {
                     again.add(sent.get(i));
                 }
                 case REFUSED -> refuse(delivery, BulkOutcomes.reason(item));
-                case FAILED ->
-                    throw new ConnectException("index " + delivery.change().index() + " takes no documents: "
-                            + BulkOutcomes.reason(item)
-                            + (item.status() == 403 ? Attempts.RIGHTS : "; correct that, and restart the task"));
+                case FAILED -> {
+                    String cause =
+                            "index " + delivery.change().index() + " takes no documents: " + BulkOutcomes.reason(item);
+                    throw item.status() == 403
+                            ? Code.ACCESS_DENIED.error("{}{}", cause, Attempts.RIGHTS)
+                            : Code.OTHER.error("{}; correct that, and restart the task", cause);
+                }
             }
         }
         if (again.size() < sent.size()) {
@@ -174,7 +180,7 @@ final class BulkSender {
         send(documents.subList(half, documents.size()));
     }
 
-    private void refuse(Delivery delivery, String reason) {
+    private void refuse(Delivery delivery, Object reason) {
         refusals.refuse(delivery.change().record(), reason);
         finished.accept(delivery);
     }

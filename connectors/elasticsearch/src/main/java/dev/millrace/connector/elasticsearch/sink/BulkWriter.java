@@ -5,6 +5,7 @@ import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -74,8 +75,9 @@ public final class BulkWriter implements AutoCloseable {
             while (!room.tryAcquire(bytes, 100, TimeUnit.MILLISECONDS)) {
                 throwIfFailed();
                 if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(limits.bufferTimeoutMs())) {
-                    throw new ConnectException("Elasticsearch has taken no documents for " + limits.bufferTimeoutMs()
-                            + " ms (flush.timeout.ms)");
+                    throw Code.STALLED.error(
+                            "Elasticsearch has taken no documents for {} ms ({flush.timeout.ms})",
+                            limits.bufferTimeoutMs());
                 }
             }
         } catch (InterruptedException e) {

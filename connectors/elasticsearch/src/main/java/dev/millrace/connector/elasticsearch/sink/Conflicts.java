@@ -2,6 +2,9 @@ package dev.millrace.connector.elasticsearch.sink;
 
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +32,9 @@ final class Conflicts {
     /** Each report waits for the dead letter queue, and the task has to answer its worker in between. */
     private static final int REPORTS_MAX = 500;
 
-    private static final String REMEDY = "; the key is in several partitions or topics, or its topic was created again:"
-            + " set external.version.header, or write to a new index";
+    private static final Text REMEDY =
+            Text.format("; the key is in several partitions or topics, or its topic was created again: set"
+                    + " {external.version.header}, or write to a new index");
 
     private static final class Conflict {
 
@@ -48,7 +52,7 @@ final class Conflicts {
     }
 
     private final Refusals refusals;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
     private final AtomicLong freeBytes;
     /** By the place of their document. */
     private final Map<String, List<Conflict>> open = new LinkedHashMap<>();
@@ -59,7 +63,7 @@ final class Conflicts {
     private long periodStartOffset;
 
     /** @param freeBytes the memory for the open conflicts of all partitions */
-    Conflicts(Refusals refusals, Consumer<String> warnings, AtomicLong freeBytes) {
+    Conflicts(Refusals refusals, Consumer<Problem> warnings, AtomicLong freeBytes) {
         this.refusals = refusals;
         this.warnings = warnings;
         this.freeBytes = freeBytes;
@@ -135,13 +139,15 @@ final class Conflicts {
     private void report(Conflict conflict) {
         warn(conflict);
         if (hasUnchecked) {
-            warnings.accept(
-                    "Index " + conflict.change.index() + " has ignored more changes than can be set aside" + REMEDY);
+            warnings.accept(Code.INCOMPLETE_TARGET.of(
+                    "Index {} has ignored more changes than can be set aside{}", conflict.change.index(), REMEDY));
         }
         refusals.refuse(
                 conflict.change.record(),
-                "index " + conflict.change.index() + " has ignored the change, as its document has the version "
-                        + conflict.storedVersion + " from elsewhere" + REMEDY);
+                Text.of(
+                        "index " + conflict.change.index() + " has ignored the change, as its document has the version "
+                                + conflict.storedVersion + " from elsewhere",
+                        REMEDY));
     }
 
     private void doubt(Conflict conflict) {
@@ -150,8 +156,11 @@ final class Conflicts {
     }
 
     private void warn(Conflict conflict) {
-        warnings.accept("Index " + conflict.change.index() + " ignores changes from topic "
-                + conflict.change.record().originalTopic() + ", as their documents have higher versions" + REMEDY);
+        warnings.accept(Code.INCOMPLETE_TARGET.of(
+                "Index {} ignores changes from topic {}, as their documents have higher versions{}",
+                conflict.change.index(),
+                conflict.change.record().originalTopic(),
+                REMEDY));
     }
 
     private List<Conflict> matching(Predicate<Conflict> condition) {

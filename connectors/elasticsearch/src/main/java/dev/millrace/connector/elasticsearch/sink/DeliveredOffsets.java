@@ -1,6 +1,8 @@
 package dev.millrace.connector.elasticsearch.sink;
 
 import dev.millrace.connector.elasticsearch.sink.document.Change;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -67,8 +69,10 @@ public final class DeliveredOffsets {
                 return; // The user's own versions, or the id of a repeated record, have done their job.
             }
             if (Change.isReplayed(ignored.record())) {
-                warnings.accept("Index " + ignored.index() + " has ignored replayed dead letters, as their documents"
-                        + " have higher versions; send them to their topic again if they are to win");
+                warnings.accept(Code.INCOMPLETE_TARGET.of(
+                        "Index {} has ignored replayed dead letters, as their documents have higher versions; send them to their"
+                                + " topic again if they are to win",
+                        ignored.index()));
             } else {
                 conflicts.add(ignored, storedVersion);
             }
@@ -105,9 +109,9 @@ public final class DeliveredOffsets {
     private final AtomicLong freeConflictBytes;
     private final boolean versionsAreOffsets;
     private final Refusals refusals;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
 
-    public DeliveredOffsets(ElasticsearchSinkConfig config, Refusals refusals, Consumer<String> warnings) {
+    public DeliveredOffsets(ElasticsearchSinkConfig config, Refusals refusals, Consumer<Problem> warnings) {
         this.freeConflictBytes = new AtomicLong(config.bulk().bufferedBytes() / CONFLICTS_DIVISOR);
         this.versionsAreOffsets = config.documentRules().versionHeader() == null;
         this.refusals = refusals;

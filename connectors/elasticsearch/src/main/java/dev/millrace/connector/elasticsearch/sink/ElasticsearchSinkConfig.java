@@ -60,9 +60,9 @@ public final class ElasticsearchSinkConfig {
         boolean namesDataStream = !stream.equals("NONE");
         boolean toDataStream = namesDataStream || external.areDataStreams();
         if (namesDataStream && !external.byTopic().isEmpty()) {
-            throw new SettingException(
+            throw SettingException.of(
                     SinkSettings.DATA_STREAM_TYPE,
-                    "set either " + SinkSettings.EXTERNAL_MAPPING + " or a data stream's type");
+                    "set either {topic.to.external.resource.mapping} or a data stream's type");
         }
         boolean upserts = choice(SinkSettings.WRITE_METHOD).equals("UPSERT");
         if (upserts && toDataStream) {
@@ -71,7 +71,7 @@ public final class ElasticsearchSinkConfig {
         }
         String versionHeader = text(SinkSettings.VERSION_HEADER);
         if (upserts && versionHeader != null) {
-            throw new SettingException(SinkSettings.VERSION_HEADER, "versions need write.method=insert");
+            throw SettingException.of(SinkSettings.VERSION_HEADER, "versions need {write.method=insert}");
         }
         return new ChangeMaker.Rules(
                 indexName(namesDataStream ? stream : null),

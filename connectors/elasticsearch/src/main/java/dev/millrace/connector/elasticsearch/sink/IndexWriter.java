@@ -4,8 +4,8 @@ import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.TableWriter;
@@ -69,9 +69,9 @@ public final class IndexWriter implements TableWriter {
     private @Nullable Change change(SinkRecord record) {
         try {
             return maker.make(record);
-        } catch (DocumentException e) {
+        } catch (BadRowException e) {
             boolean isMalformed = record.value() != null && !ValueText.isNested(record.value());
-            (isMalformed ? malformed : invalid).refuse(record, e.reason());
+            (isMalformed ? malformed : invalid).refuse(record, e);
             return null;
         }
     }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
 import dev.millrace.connector.elasticsearch.sink.document.DocumentJson;
 import dev.millrace.connector.elasticsearch.sink.mapping.IndexMapping;
 import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
+import dev.millrace.connector.support.BadRowException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,14 +38,14 @@ public final class Indexes {
     private record Known(IndexMapping mapping, @Nullable JsonNode refused) {}
 
     private final Rest rest;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
     private final Predicate<String> ignoresSchema;
     private final DocumentJson.Forms forms;
     private final boolean createsIndexes;
     /** By the name that documents are sent to; the least recently used one first. */
     private final Map<String, Known> known = new LinkedHashMap<>(16, 0.75f, true);
 
-    public Indexes(Rest rest, ElasticsearchSinkConfig config, Consumer<String> warnings) {
+    public Indexes(Rest rest, ElasticsearchSinkConfig config, Consumer<Problem> warnings) {
         this.rest = rest;
         this.warnings = warnings;
         this.ignoresSchema = config.ignoresSchema();
@@ -52,7 +54,7 @@ public final class Indexes {
     }
 
     /** Returns the document of a change, once its index is ready for it. */
-    public byte[] document(Change change) throws IOException, DocumentException {
+    public byte[] document(Change change) throws IOException, BadRowException {
         boolean mapsFields = !ignoresSchema.test(change.record().topic());
         IndexMapping mapping = known(change.index(), mapsFields).mapping();
         while (true) {
@@ -68,7 +70,7 @@ public final class Indexes {
     }
 
     /** Returns the document of a change for its index as it is. */
-    public byte[] expected(Change change) throws IOException, DocumentException {
+    public byte[] expected(Change change) throws IOException, BadRowException {
         IndexMapping mapping = known(change.index(), false).mapping();
         return new DocumentJson(change, forms, new NewFields(mapping), warnings).write(mapping.root());
     }
@@ -137,8 +139,11 @@ public final class Indexes {
         boolean hasChanged = current.differsFrom(used);
         known.put(name, new Known(current, hasChanged ? null : request));
         if (!hasChanged && refusal != null && !isForbidden(refusal)) {
-            warnings.accept("Index " + name + " has refused the mappings of new fields (" + refusal.type()
-                    + "), so Elasticsearch guesses their types; check their names and the index's limit of fields");
+            warnings.accept(Code.TABLE_MISMATCH.of(
+                    "Index {} has refused the mappings of new fields ({}), so Elasticsearch guesses their types; check their"
+                            + " names and the index's limit of fields",
+                    name,
+                    refusal.type()));
         }
         return hasChanged ? current : null;
     }
@@ -181,8 +186,10 @@ public final class Indexes {
     /** Accepts a final refusal, since documents may be welcome all the same. Throws any other. */
     private void leaveToElasticsearch(String name, RefusedException refusal) throws RefusedException {
         if (isForbidden(refusal)) {
-            warnings.accept("The user may not read or set the mapping of index " + name + ", so Elasticsearch guesses"
-                    + " the types of fields; grant the rights view_index_metadata, create_index and manage");
+            warnings.accept(Code.ACCESS_DENIED.of(
+                    "The user may not read or set the mapping of index {}, so Elasticsearch guesses the types of fields;"
+                            + " grant the rights view_index_metadata, create_index and manage",
+                    name));
         } else if (refusal.status() != 400 || refusal.type().isEmpty() || Faults.passes(refusal)) {
             throw refusal;
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.support.BadRowException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +41,7 @@ public final class VersionBase {
             try {
                 names.add(config.documentRules().index().of(record));
                 return namesVary || !record.topic().equals(record.originalTopic());
-            } catch (DocumentException e) {
+            } catch (BadRowException e) {
                 return true; // The sink has refused this record.
             }
         });

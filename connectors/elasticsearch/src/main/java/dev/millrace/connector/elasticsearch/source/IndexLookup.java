@@ -5,6 +5,7 @@ import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +75,8 @@ public final class IndexLookup {
                 if (!e.isForMissingIndex()) {
                     throw e;
                 }
-                warnings.accept("There is no index, alias or data stream " + name + " yet; check index.names");
+                warnings.accept(Code.MISSING_TABLE.of(
+                        "There is no index, alias or data stream {} yet; check {index.names}", name));
             }
         }
         return shards(indexes, settings);

@@ -4,6 +4,8 @@ import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +31,7 @@ public final class ReadingThread implements AutoCloseable {
 
     private final List<ShardReader> readers;
     private final ConnectionConfig.Retries retries;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
     private final Contact contact;
     private final BlockingQueue<Page> pages = new ArrayBlockingQueue<>(1);
     private final Map<ShardReader, Integer> failures = new HashMap<>();
@@ -43,7 +45,7 @@ public final class ReadingThread implements AutoCloseable {
             String name,
             List<ShardReader> readers,
             ConnectionConfig.Retries retries,
-            Consumer<String> warnings,
+            Consumer<Problem> warnings,
             Contact contact) {
         this.contact = contact;
         this.readers = readers;
@@ -125,31 +127,38 @@ public final class ReadingThread implements AutoCloseable {
     private void retry(ShardReader reader, IOException error) {
         String index = reader.shard().index();
         if (error instanceof RefusedException refused && refused.isForMissingIndex()) {
-            warnings.accept("Index " + index + " is deleted or closed, so nothing more is read from it");
+            warnings.accept(
+                    Code.MISSING_TABLE.of("Index {} is deleted or closed, so nothing more is read from it", index));
             onSuccess(reader);
             reader.suspend(System.currentTimeMillis());
             return;
         }
         if (error instanceof RefusedException refused && refused.mentions("disable_sequence_numbers")) {
-            throw new ConnectException(
-                    "index " + index
-                            + " has no sequence numbers, by which documents are read; exclude it in index.names,"
-                            + " and set index.disable_sequence_numbers=false in the template of new indexes",
-                    error);
+            throw Code.TABLE_MISMATCH
+                    .of(
+                            "index {} has no sequence numbers, by which documents are read; exclude it in {index.names}, and set"
+                                    + " index.disable_sequence_numbers=false in the template of new indexes",
+                            index)
+                    .toException(error);
         }
         if (error instanceof TooLargeException) {
             throw new ConnectException("index " + index + " can't be read: " + error.getMessage(), error);
         }
         if (error instanceof RefusedException refused && !refused.isTemporary()) {
-            String remedy = refused.isForMissingRights()
-                    ? "; check connection.username and connection.password, and the rights read and view_index_metadata"
-                    : "";
-            throw new ConnectException("index " + index + " can't be read: " + error.getMessage() + remedy, error);
+            String cause = "index " + index + " can't be read: " + error.getMessage();
+            throw refused.isForMissingRights()
+                    ? Code.ACCESS_DENIED
+                            .of(
+                                    "{}; check {connection.username} and {connection.password}, and the rights read and view_index_metadata",
+                                    cause)
+                            .toException(error)
+                    : new ConnectException(cause, error);
         }
         int count = failures.merge(reader, 1, Integer::sum);
         if (count > retries.max()) {
-            throw new ConnectException(
-                    "index " + index + ": given up after " + retries.max() + " retries (max.retries): " + error, error);
+            throw Code.UNREACHABLE
+                    .of("index {}: given up after {} retries ({max.retries}): {}", index, retries.max(), error)
+                    .toException(error);
         }
         long pauseMs = retries.pauseMs(count, ThreadLocalRandom.current().nextDouble());
         contact.onRetry(reader, "index " + index + " can't be read: " + error);

@@ -10,6 +10,9 @@ import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +45,7 @@ final class RecordMaker {
     private Map<String, Schema> widened = Map.of();
     private DocumentReader reader;
 
-    RecordMaker(Shard shard, ElasticsearchSourceConfig config, Consumer<String> warnings) {
+    RecordMaker(Shard shard, ElasticsearchSourceConfig config, Consumer<Problem> warnings) {
         this.shard = shard;
         this.config = config;
         this.topic = config.topic(shard);
@@ -72,9 +75,9 @@ final class RecordMaker {
         while (true) {
             List<SourceRecord> records = new ArrayList<>(hits.size());
             hits.forEach(placed -> records.add(record(placed.hit(), placed.position())));
-            String message = findings.message();
+            Text message = findings.message();
             if (message != null) {
-                throw new ConnectException("index " + shard.index() + ": " + message);
+                throw Code.TABLE_MISMATCH.error("index {}: {}", shard.index(), message);
             }
             if (mapping == null || widened.equals(findings.widened())) {
                 return records;

@@ -11,6 +11,7 @@ import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Searches;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,13 +149,14 @@ final class ShardClient {
         try {
             return new Hits(fetch(all.page(pit, KEEP_ALIVE, after, last, 1), documentBytesMax), next.size() == 1);
         } catch (TooLargeException e) {
-            throw new ConnectException(
-                    "index " + shard.index() + ": document "
-                            + Printable.line(next.get(0).path("_id").asText())
-                            + " is too large for a task that may read "
-                            + documentBytesMax + " bytes at once; leave it out with the setting query, lower tasks.max,"
-                            + " or give the worker a larger heap",
-                    e);
+            throw Code.ROW_TOO_LARGE
+                    .of(
+                            "index {}: document {} is too large for a task that may read {} bytes at once; leave it out with the"
+                                    + " setting query, lower {tasks.max}, or give the worker a larger heap",
+                            shard.index(),
+                            Printable.line(next.get(0).path("_id").asText()),
+                            documentBytesMax)
+                    .toException(e);
         }
     }
 

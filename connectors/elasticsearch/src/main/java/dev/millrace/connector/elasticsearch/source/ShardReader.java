@@ -7,6 +7,8 @@ import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Searches;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ public final class ShardReader {
     private final ElasticsearchSourceConfig config;
     private final ShardClient client;
     private final RecordMaker records;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
 
     private @Nullable Searches searches;
     private @Nullable Origin origin;
@@ -59,7 +61,7 @@ public final class ShardReader {
             Rest rest,
             @Nullable Position position,
             @Nullable Origin origin,
-            Consumer<String> warnings) {
+            Consumer<Problem> warnings) {
         this.shard = shard;
         this.config = config;
         this.client = new ShardClient(shard, config, rest);
@@ -147,8 +149,10 @@ public final class ShardReader {
         if (name != null) {
             String type = client.type(name);
             if (type == null) {
-                warnings.accept("Index " + shard.index() + " has no field " + name
-                        + ", so nothing is read from it; check incrementing.field.name");
+                warnings.accept(Code.TABLE_MISMATCH.of(
+                        "Index {} has no field {}, so nothing is read from it; check {incrementing.field.name}",
+                        shard.index(),
+                        name));
                 return null;
             }
             try {
@@ -171,9 +175,10 @@ public final class ShardReader {
                 .map(hit -> new Origin.Witness(all.position(hit), routing(hit)))
                 .toList());
         if (position == null && confirmed.offsetCount() < stored.offsetCount()) {
-            warnings.accept(
-                    "Index " + shard.index() + " succeeds " + stored.name() + ", whose offsets don't all fit it,"
-                            + " so documents are read again; let sinks replace records by their key");
+            warnings.accept(Code.STALE_OFFSETS.of(
+                    "Index {} succeeds {}, whose offsets don't all fit it, so documents are read again; let sinks replace records by their key",
+                    shard.index(),
+                    stored.name()));
         }
         return confirmed;
     }

@@ -28,7 +28,7 @@ class ConflictsTest {
                         return CompletableFuture.completedFuture(null);
                     },
                     Malformed.FAIL),
-            warnings::add,
+            warning -> warnings.add(warning.toString()),
             freeBytes);
 
     private static Change change(String id, long offset) {
@@ -92,7 +92,8 @@ class ConflictsTest {
 
     @Test
     void a_lost_change_that_fails_the_task_keeps_holding_its_offset() {
-        Conflicts strict = new Conflicts(new Refusals(null, Malformed.FAIL), warnings::add, freeBytes);
+        Conflicts strict = new Conflicts(
+                new Refusals(null, Malformed.FAIL), warning -> warnings.add(warning.toString()), freeBytes);
         strict.add(change("a", 3), 20);
         assertThatThrownBy(() -> strict.judge(4, 4, true, 0)).hasMessageContainingAll("offset 3", "version 20");
         assertThat(strict.firstHeldOffset()).isEqualTo(3);

@@ -6,7 +6,7 @@ import dev.millrace.connector.storage.sink.RowEncoder;
 import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import java.util.Arrays;
 import java.util.Map;
 import org.apache.kafka.connect.errors.DataException;
@@ -48,7 +48,7 @@ final class ConverterLines implements SinkFormat, RowEncoder {
     }
 
     @Override
-    public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
+    public byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException {
         if (record.valueSchema() == null) {
             return own.encode(record, columns); // The converter would refuse a decimal.
         }
@@ -58,7 +58,7 @@ final class ConverterLines implements SinkFormat, RowEncoder {
             line[json.length] = '\n';
             return line;
         } catch (DataException e) {
-            throw new RecordException(String.valueOf(e.getMessage()));
+            throw new BadRowException(String.valueOf(e.getMessage()));
         }
     }
 }

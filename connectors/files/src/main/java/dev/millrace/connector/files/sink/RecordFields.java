@@ -2,9 +2,9 @@ package dev.millrace.connector.files.sink;
 
 import dev.millrace.connector.storage.sink.row.Columns;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.support.BadRowException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ public final class RecordFields {
 
     private RecordFields() {}
 
-    public static Map<String, SchemaAndValue> of(SinkRecord record, RecordColumns chosen) throws RecordException {
+    public static Map<String, SchemaAndValue> of(SinkRecord record, RecordColumns chosen) throws BadRowException {
         Columns columns = new Columns();
         Row row = new Row();
         chosen.read(record, columns, row);

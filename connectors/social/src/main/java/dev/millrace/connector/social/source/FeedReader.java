@@ -7,7 +7,9 @@ import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,9 +66,11 @@ public final class FeedReader {
                 backoff.reset();
                 workedMs = time.nowMs();
             } else if (time.nowMs() - workedMs >= config.reconnectTimeoutMs()) {
-                throw new ConnectException(
-                        "no working connection to " + config.url() + " for " + config.reconnectTimeoutMs() + " ms ("
-                                + end.getMessage() + "): check url and the network, or raise reconnect.timeout.ms");
+                throw Code.UNREACHABLE.error(
+                        "no working connection to {} for {} ms ({}): check url and the network, or raise {reconnect.timeout.ms}",
+                        config.url(),
+                        config.reconnectTimeoutMs(),
+                        end.getMessage());
             }
             long delayMs = backoff.nextDelayMs(end);
             contact.onRetry(this, "no working connection to " + config.url() + ": " + end.getMessage());
@@ -121,7 +125,7 @@ public final class FeedReader {
         }
 
         @Override
-        public void onMalformed(String message, String reason) throws InterruptedException {
+        public void onMalformed(String message, BadRowException reason) throws InterruptedException {
             if (deduplicator.addMalformed(message)) {
                 writer.writeMalformed(message, reason, deduplicator.cursor());
             }

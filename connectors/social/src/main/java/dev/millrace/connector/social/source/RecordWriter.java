@@ -2,22 +2,19 @@ package dev.millrace.connector.social.source;
 
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Date;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Puts posts into the buffer as records, and applies the policy for malformed messages. Reader thread only. */
 public final class RecordWriter {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RecordWriter.class);
 
     private static final Schema POST = SchemaBuilder.struct()
             .name("dev.millrace.social.Post")
@@ -73,15 +70,17 @@ public final class RecordWriter {
         return new Table(config.topic(), Schema.STRING_SCHEMA, POST);
     }
 
-    void writeMalformed(String message, String reason, Cursor cursor) throws InterruptedException {
+    void writeMalformed(String message, BadRowException reason, Cursor cursor) throws InterruptedException {
         switch (config.malformedMessages()) {
             case FAIL ->
-                throw new ConnectException(config.url() + " sent a malformed message (" + reason
-                        + "): set malformed.messages to skip or dead-letter to read on");
+                throw Code.BAD_ROW.error(
+                        "{} sent a malformed message ({}): set {malformed.messages} to skip or dead-letter to read on",
+                        config.url(),
+                        reason);
             case SKIP -> {
                 // Logs the 1st, 2nd, 4th, 8th and so on, so that a broken feed does not flood the log.
                 if (Long.bitCount(++skipped) == 1) {
-                    LOG.warn(
+                    Code.BAD_ROW.warn(
                             "Malformed message skipped: connector={} skipped={} error={}",
                             config.connectorName(),
                             skipped,
@@ -93,7 +92,7 @@ public final class RecordWriter {
                 String text = redacted.substring(0, Math.min(redacted.length(), DEAD_LETTER_LENGTH_MAX));
                 var record = new SourceRecord(
                         partition, cursor.toOffset(), config.malformedTopic(), Schema.STRING_SCHEMA, text);
-                record.headers().addString("social.reason", reason);
+                record.headers().addString("social.reason", reason.reason());
                 buffer.put(record, RECORD_BYTES + bytes(text));
             }
         }

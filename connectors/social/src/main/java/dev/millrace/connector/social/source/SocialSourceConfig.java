@@ -49,8 +49,8 @@ public final class SocialSourceConfig extends AbstractConfig {
             throw new SettingException(SocialSettings.MALFORMED_TOPIC, "dead-letter needs a separate topic: name one");
         }
         if (lookbackMs() > 0 && !replays()) {
-            throw new SettingException(
-                    SocialSettings.LOOKBACK, "X replays posts only with backfill: set x.backfill.minutes too");
+            throw SettingException.of(
+                    SocialSettings.LOOKBACK, "X replays posts only with backfill: set {x.backfill.minutes} too");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.connector.storage.sink;
 
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,8 +100,8 @@ final class FileTableWriter implements TableWriter {
         if (!withoutManifest.isEmpty()
                 && config.replacesFiles()
                 && !TableSinkContext.of(context).begun(withoutManifest).isEmpty()) {
-            LOG.warn(
-                    "{} lacks the files of an earlier run, and their rows are not written again; to write all rows, reset the connector's offsets (in a run or copy, with --fresh)",
+            Code.INCOMPLETE_TARGET.warn(
+                    "{} lacks the files of an earlier run, and their rows are not written again; to write all rows, {start-again}",
                     config.output().folder());
         }
     }

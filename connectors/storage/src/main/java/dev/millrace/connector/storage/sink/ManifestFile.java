@@ -7,6 +7,7 @@ import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.connector.storage.store.PartitionStore;
 import dev.millrace.connector.storage.store.StagedFile;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,8 +153,8 @@ final class ManifestFile {
         if (gone.isEmpty()) {
             return last;
         }
-        LOG.warn(
-                "{} of an earlier run is gone{}, and its rows are not written again; to write all rows, reset the connector's offsets (in a run or copy, with --fresh)",
+        Code.INCOMPLETE_TARGET.warn(
+                "{} of an earlier run is gone{}, and its rows are not written again; to write all rows, {start-again}",
                 output.folder().resolve(gone.get(0)),
                 gone.size() == 1 ? "" : ", as are other files");
         return new Manifest(

@@ -1,9 +1,11 @@
 package dev.millrace.connector.storage.sink;
 
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -137,8 +139,8 @@ final class PartitionFiles implements PartitionOutput {
         OutputFile file = null;
         try {
             file = write(record);
-        } catch (RecordException e) {
-            refused.refuse(record, e.reason());
+        } catch (BadRowException e) {
+            refused.refuse(record, e);
         }
         next = record.originalKafkaOffset() + 1;
         lastTimestamp = record.timestamp();
@@ -157,15 +159,18 @@ final class PartitionFiles implements PartitionOutput {
                 || (isLast
                         && manifest.timestamp() != null
                         && !Objects.equals(first.timestamp(), manifest.timestamp()))) {
-            throw new ConnectException(partition + " is not the one whose records up to offset "
-                    + (manifest.next() - 1) + " are in " + config.output().folder()
-                    + ": the topic was deleted and created again. To write its records, move the old files away, stop the"
-                    + " connector, reset its offsets (DELETE /connectors/" + config.connector()
-                    + "/offsets) and resume it");
+            throw Code.STALE_OFFSETS.error(
+                    "{} is not the one whose records up to offset {} are in {}: the topic was deleted and created again; to"
+                            + " write its records, move the old files away, and {}",
+                    partition,
+                    manifest.next() - 1,
+                    config.output().folder(),
+                    Term.START_AGAIN.as("stop the connector, reset its offsets (DELETE /connectors/"
+                            + config.connector() + "/offsets) and resume it"));
         }
     }
 
-    private @Nullable OutputFile write(SinkRecord record) throws IOException, RecordException {
+    private @Nullable OutputFile write(SinkRecord record) throws IOException, BadRowException {
         if (TableDescription.isAllOf(record)) {
             beginEmptyFile(record);
             return null;
@@ -186,7 +191,7 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     /** Begins the file of an empty table, unless its name needs the values of a row, or the partition has a file. */
-    private void beginEmptyFile(SinkRecord record) throws IOException, RecordException {
+    private void beginEmptyFile(SinkRecord record) throws IOException, BadRowException {
         if (nameDependsOnRecord || manifest.next() > 0 || !open.isEmpty()) {
             return;
         }
@@ -197,11 +202,11 @@ final class PartitionFiles implements PartitionOutput {
         fileFor(group, record, encoder.layout());
     }
 
-    static SinkRecord blankRow(SinkRecord description) throws RecordException {
+    static SinkRecord blankRow(SinkRecord description) throws BadRowException {
         try {
             return TableDescription.blankRow(description);
         } catch (ValueException e) {
-            throw new RecordException("the record " + e.reason());
+            throw new BadRowException("the record " + e.reason());
         }
     }
 
@@ -210,7 +215,7 @@ final class PartitionFiles implements PartitionOutput {
                 format.hasColumnsPerFile() ? group : record.topic(), name -> format.newEncoder(false));
     }
 
-    private String group(SinkRecord record) throws RecordException {
+    private String group(SinkRecord record) throws BadRowException {
         if (nameDependsOnRecord || !record.topic().equals(lastTopic)) {
             lastGroup = config.fileName().group(record);
             lastTopic = record.topic();
@@ -218,7 +223,7 @@ final class PartitionFiles implements PartitionOutput {
         return lastGroup;
     }
 
-    private OutputFile fileFor(String group, SinkRecord record, FileLayout layout) throws IOException, RecordException {
+    private OutputFile fileFor(String group, SinkRecord record, FileLayout layout) throws IOException, BadRowException {
         OutputFile file = open.get(group);
         if (file != null && file.layout().equals(layout)) {
             return file;
@@ -236,7 +241,7 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     /** A reader of the file with the plain name may not expect a second one. */
-    private void warnOfOtherColumns(SinkRecord record) throws RecordException {
+    private void warnOfOtherColumns(SinkRecord record) throws BadRowException {
         Optional<String> first = config.fileName().plainName(record);
         if (first.isPresent() && !hasWarnedOfColumns) {
             LOG.warn(

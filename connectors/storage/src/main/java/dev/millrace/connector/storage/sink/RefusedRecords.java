@@ -1,6 +1,8 @@
 package dev.millrace.connector.storage.sink;
 
-import java.util.concurrent.ExecutionException;
+import dev.millrace.connector.support.RefusedRecord;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -18,20 +20,12 @@ record RefusedRecords(@Nullable ErrantRecordReporter reporter) {
      *
      * @throws ConnectException in one line, when the task has to fail
      */
-    void refuse(SinkRecord record, String reason) {
-        String message = "topic " + record.originalTopic() + " partition " + record.originalKafkaPartition()
-                + " offset " + record.originalKafkaOffset() + ": " + reason;
+    void refuse(SinkRecord record, Object reason) {
+        var refused = new RefusedRecord(record, reason);
         if (reporter == null) {
-            throw new ConnectException(
-                    message + "; errors.tolerance=all with errors.deadletterqueue.topic.name sets such records aside");
+            Term tolerance = Term.TOLERANCE.as("errors.tolerance=all with errors.deadletterqueue.topic.name");
+            throw Code.BAD_ROW.error("{}; {} sets such records aside", refused.problem(), tolerance);
         }
-        try {
-            reporter.report(record, new ConnectException(message)).get();
-        } catch (ExecutionException e) {
-            throw new ConnectException(message + "; it could not be set aside: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("stopped while a record was being set aside", e);
-        }
+        refused.reportTo(reporter);
     }
 }

@@ -1,14 +1,14 @@
 package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Converts records to rows, and owns the columns that they have had. One thread at a time. */
 public interface RowEncoder {
 
     /** Returns a record's row. A refused record changes nothing. */
-    byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException;
+    byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException;
 
     /** Sees a table's row before it is encoded. Returns whether the earlier rows must be encoded again, for wider columns. */
     default boolean widenFor(SinkRecord record) {
@@ -16,7 +16,7 @@ public interface RowEncoder {
     }
 
     /** Takes the columns of a record whose values are all missing, for a file without rows. */
-    default void describe(SinkRecord blank, RecordColumns columns) throws RecordException {}
+    default void describe(SinkRecord blank, RecordColumns columns) throws BadRowException {}
 
     /** Returns the layout of a file for the last row. Another layout begins another file. */
     FileLayout layout();

@@ -7,11 +7,12 @@ import dev.millrace.connector.storage.sink.row.FolderValues;
 import dev.millrace.connector.storage.sink.row.PartitionFolders;
 import dev.millrace.connector.storage.sink.row.PathSegment;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.TimeFolders;
 import dev.millrace.connector.storage.store.OutputStore;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -62,15 +63,16 @@ public final class SinkConfig implements AutoCloseable {
         columns = columns();
         if (fileName.dependsOnRecord()
                 && !settings.getList(SinkSettings.TABLE_TOPICS).isEmpty()) {
-            throw new SettingException(
+            throw SettingException.of(
                     SinkSettings.FILE_NAME,
-                    "a topic in table.topics has one file: remove {{timestamp}} and {{field}} and the folders by time or field, or empty table.topics");
+                    "a topic in {table.topics} has one file: remove {{timestamp}} and {{field}} and the folders by time or"
+                            + " field, or empty {table.topics}");
         }
         if (nullValues() == NullValues.WRITE
                 && settings.getList(SinkSettings.PARTS).equals(List.of("value"))) {
-            throw new SettingException(
+            throw SettingException.of(
                     SinkSettings.NULL_VALUES,
-                    "write needs more than the value in format.output.fields, such as key,value");
+                    "write needs more than the value in {format.output.fields}, such as key,value");
         }
     }
 
@@ -161,7 +163,7 @@ public final class SinkConfig implements AutoCloseable {
         try {
             template = new FileNameTemplate(settings.getString(SinkSettings.FILE_NAME), zone, folders());
         } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.FILE_NAME, String.valueOf(e.getMessage()));
+            throw new SettingException(SinkSettings.FILE_NAME, Problem.from(e));
         }
         String topics = Objects.toString(properties.get("topics"), "");
         if (!template.namesTopic() && (topics.contains(",") || properties.containsKey("topics.regex"))) {
@@ -212,9 +214,9 @@ public final class SinkConfig implements AutoCloseable {
     }
 
     /** Returns whether a record of a topic that is no table gets a row. */
-    public boolean writes(SinkRecord record) throws RecordException {
+    public boolean writes(SinkRecord record) throws BadRowException {
         if (record.value() == null && nullValues() == NullValues.FAIL) {
-            throw new RecordException("the record has no value; behavior.on.null.values can be ignore or write");
+            throw BadRowException.of("the record has no value; {behavior.on.null.values} can be ignore or write");
         }
         return record.value() != null || nullValues() == NullValues.WRITE;
     }

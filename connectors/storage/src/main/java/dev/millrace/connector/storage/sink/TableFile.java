@@ -1,9 +1,9 @@
 package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.RepeatedKey;
@@ -178,9 +178,9 @@ final class TableFile implements PartitionOutput {
             } else {
                 takenBytes = rows.put(entry(record));
             }
-        } catch (RecordException e) {
+        } catch (BadRowException e) {
             if (offset >= Math.max(reached, manifest.next())) { // The others are set aside already.
-                refused.refuse(record, e.reason());
+                refused.refuse(record, e);
             }
         }
         if (firstOpen == NONE) {
@@ -192,7 +192,7 @@ final class TableFile implements PartitionOutput {
         return takenBytes;
     }
 
-    private LastRows.Entry entry(SinkRecord record) throws RecordException {
+    private LastRows.Entry entry(SinkRecord record) throws BadRowException {
         byte[] key = SortKey.of(record);
         if (record.value() == null) {
             return new LastRows.Entry(key, NO_TEXT, 0);

@@ -1,7 +1,7 @@
 package dev.millrace.connector.storage.sink;
 
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.support.BadRowException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +56,7 @@ final class UnfinishedFiles {
      * @param last the partition's manifest
      */
     OutputFile create(String group, SinkRecord first, FileLayout layout, Manifest last)
-            throws IOException, RecordException {
+            throws IOException, BadRowException {
         String target = target(first, last);
         OutputFile file;
         if (memory.mayStream()) {
@@ -71,7 +71,7 @@ final class UnfinishedFiles {
         return file;
     }
 
-    private String target(SinkRecord first, Manifest last) throws IOException, RecordException {
+    private String target(SinkRecord first, Manifest last) throws IOException, BadRowException {
         Optional<String> plain = config.fileName().plainName(first).map(config.compression()::fileName);
         // The first file of all must have the plain name, so that a stranger's file is not taken for it.
         if (plain.isPresent()

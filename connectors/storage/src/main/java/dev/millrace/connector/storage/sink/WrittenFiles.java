@@ -3,9 +3,9 @@ package dev.millrace.connector.storage.sink;
 import dev.millrace.connector.storage.sink.row.FileNamePattern;
 import dev.millrace.connector.storage.sink.row.FileNameTemplate;
 import dev.millrace.connector.storage.sink.row.PathSegment;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.support.BadRowException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +95,7 @@ public final class WrittenFiles {
     }
 
     /** Returns a name for a file with a record that the sink has passed. No later file of the sink gets it. */
-    public String nameFor(SinkRecord record) throws RecordException {
+    public String nameFor(SinkRecord record) throws BadRowException {
         var placed = new SinkRecord(
                 record.topic(),
                 furthest(record).partition(),

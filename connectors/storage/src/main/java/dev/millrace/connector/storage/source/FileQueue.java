@@ -14,6 +14,7 @@ import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -222,9 +223,11 @@ final class FileQueue {
         for (SharedFile begun : store.shared(path)) {
             try (FileBytes bytes = FileBytes.open(path)) {
                 if (!begun.isInPlace(bytes)) {
-                    throw new ConnectException(
-                            path + " was begun by " + begun.readers()
-                                    + " tasks, and an edit has moved its rows between them: give the edited rows their former length, or reset the connector's offsets (in a run or copy, with --fresh)");
+                    throw Code.STALE_OFFSETS.error(
+                            "{} was begun by {} tasks, and an edit has moved its rows between them: give the edited rows their"
+                                    + " former length, or {start-again}",
+                            path,
+                            begun.readers());
                 }
             }
         }

@@ -14,6 +14,9 @@ import dev.millrace.connector.storage.source.offset.RecordOffset;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -232,25 +235,25 @@ public final class FileRecords implements Closeable {
                             : shape.timestamp(value),
                     metadata == null ? null : metadata.headers(row.line(), file.rows()));
         } catch (MalformedRowException e) {
-            return malformed(row, e.reason(), e.explanation());
+            return malformed(row, e);
         }
     }
 
-    /**
-     * Handles a malformed row.
-     *
-     * @param explanation the reason with the wrong value; not for logs, which should contain no data
-     */
-    private @Nullable SourceRecord malformed(RowCursor row, String reason, String explanation) {
+    /** Handles a malformed row. Only a failure shows the wrong value, since logs should contain no data. */
+    private @Nullable SourceRecord malformed(RowCursor row, MalformedRowException reason) {
         switch (config.onMalformedRow()) {
-            case FAIL ->
-                throw new ConnectException(look.path() + ":" + row.line() + ": malformed row at byte " + row.start()
-                        + ": " + explanation + "; correct it"
-                        + (config.isMirror() ? "" : ", or set malformed.rows to skip or dead-letter"));
+            case FAIL -> {
+                String place = look.path() + ":" + row.line();
+                Term at = Term.of(Term.Kind.ROW, place, place);
+                Text cause = Text.of(at, ": malformed row at byte " + row.start() + ": ", reason.explanation());
+                Term skip = Term.of(
+                        Term.Kind.SET_ASIDE, "set malformed.rows to skip or dead-letter", "malformed.rows=skip");
+                throw Code.BAD_ROW.error("{}; correct it{}", cause, config.isMirror() ? "" : Text.of(", or ", skip));
+            }
             case SKIP -> {
                 if (++skipped == 1) {
-                    LOG.warn(
-                            "Malformed rows of {} are left out, first line {} ({}); malformed.rows=dead-letter keeps such rows",
+                    Code.BAD_ROW.warn(
+                            "Malformed rows of {} are left out, first line {} ({}); {malformed.rows=dead-letter} keeps such rows",
                             look.path(),
                             row.line(),
                             reason);
@@ -260,7 +263,7 @@ public final class FileRecords implements Closeable {
                             look.path(),
                             row.line(),
                             row.start(),
-                            reason);
+                            reason.reason());
                 }
                 return null;
             }
@@ -270,7 +273,7 @@ public final class FileRecords implements Closeable {
                 headers.addString(headerPrefix + "file", look.path().toString());
                 headers.addLong(headerPrefix + "line", row.line());
                 headers.addLong(headerPrefix + "offset", row.start());
-                headers.addString(headerPrefix + "reason", reason);
+                headers.addString(headerPrefix + "reason", reason.reason());
                 return new SourceRecord(
                         partition(),
                         offset(false),

@@ -6,6 +6,7 @@ import dev.millrace.connector.storage.source.offset.KnownFile;
 import dev.millrace.connector.storage.source.offset.KnownFiles;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -134,8 +135,9 @@ final class FileRegister {
                 .map(KnownFile::path)
                 .filter(path -> renewed.contains(path.parent()))
                 .findFirst()
-                .ifPresent(path -> LOG.warn(
-                        "The files that were read in {} are gone, such as {}, and the rows of the new files are added to theirs; if the new files replace them, empty the target and read all again (in a run or copy, with --fresh)",
+                .ifPresent(path -> Code.INCOMPLETE_TARGET.warn(
+                        "The files that were read in {} are gone, such as {}, and the rows of the new files are added to theirs;"
+                                + " if the new files replace them, empty the target and read all again (in a run or copy, with --fresh)",
                         path.parent(),
                         path.name()));
     }

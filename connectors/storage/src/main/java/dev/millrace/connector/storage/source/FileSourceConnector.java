@@ -7,6 +7,8 @@ import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.RefusedConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +24,6 @@ import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads rows of files as records. Each file, or a task's ranges of it, is a source partition. Its source offset has the position
@@ -77,9 +78,9 @@ public abstract class FileSourceConnector extends SourceConnector implements Tab
             try (InputCheck input = new InputCheck(format(settings))) {
                 input.validate();
             } catch (SettingException e) {
-                noteError(values, e.setting(), e.getMessage());
+                return refused(values, e.setting(), Problem.from(e));
             } catch (ConfigException | ConnectException e) {
-                noteError(values, FileSettings.INPUT_PATH, e.getMessage());
+                return refused(values, FileSettings.INPUT_PATH, Problem.from(e));
             }
         }
         return new Config(values);
@@ -159,17 +160,14 @@ public abstract class FileSourceConnector extends SourceConnector implements Tab
         return true;
     }
 
-    private static void noteError(List<ConfigValue> values, String setting, @Nullable String message) {
-        String text = String.valueOf(message);
-        for (ConfigValue value : values) {
-            if (value.name().equals(setting)) {
-                value.addErrorMessage(text);
-                return;
-            }
+    private static Config refused(List<ConfigValue> values, String setting, Problem problem) {
+        if (values.stream().noneMatch(value -> value.name().equals(setting))) {
+            values.add(new ConfigValue(setting));
         }
-        ConfigValue unknown = new ConfigValue(setting);
-        unknown.addErrorMessage(text);
-        values.add(unknown);
+        values.stream()
+                .filter(value -> value.name().equals(setting))
+                .forEach(value -> value.addErrorMessage(problem.toString()));
+        return new RefusedConfig(values, problem);
     }
 
     @Override

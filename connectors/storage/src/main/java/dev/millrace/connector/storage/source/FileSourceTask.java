@@ -1,6 +1,5 @@
 package dev.millrace.connector.storage.source;
 
-import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.RecordOffset;
@@ -8,6 +7,8 @@ import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -85,7 +86,7 @@ public abstract class FileSourceTask extends TableSourceTask {
                     : null;
             files.start();
         } catch (IOException | UncheckedIOException e) {
-            throw failure("the files of " + FileSettings.INPUT_PATH, e);
+            throw failure(Text.format("the files of {input.path}"), e);
         }
 
         queue = files;
@@ -166,12 +167,14 @@ public abstract class FileSourceTask extends TableSourceTask {
         }
     }
 
-    private static ConnectException failure(String subject, Exception thrown) {
+    private static ConnectException failure(Object subject, Exception thrown) {
         Throwable cause = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
         if (cause instanceof UnavailableException) {
             return new RetriableException(cause.getMessage(), cause);
         }
-        return new ConnectException("can't read " + subject + ": " + cause, thrown);
+        return Problem.from(thrown)
+                .withText("can't read ", subject, ": ", cause)
+                .toException(thrown);
     }
 
     @Override

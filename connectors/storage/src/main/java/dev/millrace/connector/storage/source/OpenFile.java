@@ -11,6 +11,7 @@ import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -88,9 +89,11 @@ public final class OpenFile implements Closeable {
     /** @throws ConnectException unless the settings let a changed file be read from its beginning */
     static void requireRestart(Location path, SourceConfig config, FilePosition position) {
         if (!config.restartsChangedFile()) {
-            throw new ConnectException(path + " is not the file that was read up to byte " + position.offset()
-                    + ": those rows have changed or it is shorter; give the new file another name, reset the"
-                    + " connector's offsets (in a run or copy, with --fresh), or set file.changed=restart");
+            throw Code.STALE_OFFSETS.error(
+                    "{} is not the file that was read up to byte {}: those rows have changed or it is shorter; give the new"
+                            + " file another name, {start-again}, or set {file.changed=restart}",
+                    path,
+                    position.offset());
         }
     }
 

@@ -4,9 +4,9 @@ import dev.millrace.connector.csv.format.Formulas;
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
 import dev.millrace.connector.storage.sink.row.Columns;
 import dev.millrace.connector.storage.sink.row.Placeholders;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.storage.text.ColumnNames;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Cells;
@@ -70,7 +70,7 @@ public final class RowPrinter {
     }
 
     /** Returns the header. Its names are distinct: a second {@code name} becomes {@code name_2}. */
-    public byte[] header(Columns columns) throws RecordException {
+    public byte[] header(Columns columns) throws BadRowException {
         text.setLength(0);
         List<String> names = ColumnNames.of(columns.names()).names();
         for (int i = 0; i < names.size(); i++) {
@@ -78,14 +78,14 @@ public final class RowPrinter {
             try {
                 appendCell(names.get(i), Kind.TEXT, names.get(i));
             } catch (ValueException e) {
-                throw new RecordException(names.get(i), e);
+                throw new BadRowException(e.in(names.get(i)));
             }
         }
         return encoded();
     }
 
     /** Returns a row with its line end. */
-    public byte[] row(Row row) throws RecordException {
+    public byte[] row(Row row) throws BadRowException {
         text.setLength(0);
         List<String> names = row.columns().names();
         for (int i = 0; i < names.size(); i++) {
@@ -93,7 +93,7 @@ public final class RowPrinter {
             try {
                 appendValue(row.schema(i), row.value(i), names.get(i));
             } catch (ValueException e) {
-                throw new RecordException(names.get(i), e);
+                throw new BadRowException(e.in(names.get(i)));
             }
         }
         if (text.length() == names.size() - 1) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connector.csv.sink.row.RowFormat.Quotes;
 import dev.millrace.connector.storage.sink.row.Columns;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.Row;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.UnavailableValue;
@@ -69,7 +69,7 @@ class RowPrinterTest {
     }
 
     @Test
-    void writes_a_struct() throws RecordException {
+    void writes_a_struct() throws BadRowException {
         assertThat(print(new RecordColumns(List.of("value"), List.of(), false), record(order())))
                 .isEqualTo("""
                         id,price,weight,note,day,time,at,raw,address
@@ -79,14 +79,14 @@ class RowPrinterTest {
     }
 
     @Test
-    void gives_nested_fields_columns_of_their_own() throws RecordException {
+    void gives_nested_fields_columns_of_their_own() throws BadRowException {
         RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true);
         assertThat(print(columns, record(order()))).contains("raw,address.city,address.lines\n");
         assertThat(print(columns, record(order().put("address", null)))).endsWith(",AQI=,,\n");
     }
 
     @Test
-    void writes_chosen_fields_and_other_parts_in_the_given_order() throws RecordException {
+    void writes_chosen_fields_and_other_parts_in_the_given_order() throws BadRowException {
         RecordColumns columns = new RecordColumns(
                 List.of("key", "offset", "value", "timestamp", "headers.trace", "headers", "topic", "partition"),
                 List.of("address.city", "id", "missing"),
@@ -98,7 +98,7 @@ class RowPrinterTest {
     }
 
     @Test
-    void makes_names_distinct() throws RecordException {
+    void makes_names_distinct() throws BadRowException {
         RecordColumns columns = new RecordColumns(List.of("offset", "value"), List.of(), false);
         assertThat(print(columns, record(Map.of("offset.x", 1)))).isEqualTo("offset,offset.x\n42,1\n");
         assertThat(print(columns, record(Map.of("offset", 1)))).isEqualTo("offset,offset_2\n42,1\n");
@@ -106,7 +106,7 @@ class RowPrinterTest {
     }
 
     @Test
-    void distinguishes_null_from_empty_text_and_writes_no_blank_line() throws RecordException {
+    void distinguishes_null_from_empty_text_and_writes_no_blank_line() throws BadRowException {
         assertThat(cells("a", null, "")).isEqualTo("a,,\"\"\n");
         assertThat(cells(FORMAT, null, null)).isEqualTo("\"\",\n");
         assertThat(cells((Object) null)).isEqualTo("\"\"\n");
@@ -114,7 +114,7 @@ class RowPrinterTest {
     }
 
     @Test
-    void quotes_what_another_reader_could_take_for_a_separator() throws RecordException {
+    void quotes_what_another_reader_could_take_for_a_separator() throws BadRowException {
         assertThat(cells("a;b", "c\td", "e|f", "g,h", "i\nj", "k\"l", "m n"))
                 .isEqualTo("\"a;b\",\"c\td\",\"e|f\",\"g,h\",\"i\nj\",\"k\"\"l\",m n\n");
     }
@@ -123,32 +123,32 @@ class RowPrinterTest {
     @ValueSource(
             strings = {"=1+1", "+1+1", "-1+1", "@SUM(A1)", "\t=1", "\r=1", "-cmd|' /C calc'!A0", "+49 221 1", "=", "-5%"
             })
-    void keeps_a_formula_text(String formula) throws RecordException {
+    void keeps_a_formula_text(String formula) throws BadRowException {
         assertThat(cells(formula).strip().replace("\"", "")).isEqualTo("'" + formula);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-5", "+49221123", "-1.234,56", "-1.5E+10", "-", "a=b", "'tis", "1-1"})
-    void leaves_numbers_and_other_text_alone(String text) throws RecordException {
+    void leaves_numbers_and_other_text_alone(String text) throws BadRowException {
         assertThat(cells(text)).contains(text).doesNotContain("'" + text);
     }
 
     @Test
-    void writes_numbers_without_an_exponent() throws RecordException {
+    void writes_numbers_without_an_exponent() throws BadRowException {
         assertThat(cells(1e-7, 1.5e20f, new BigDecimal("1E+3"), Double.NaN, Long.MIN_VALUE))
                 .isEqualTo("0.00000010,150000000000000000000,1000,NaN,-9223372036854775808\n");
         assertThatThrownBy(() -> cells(new BigDecimal("1e999999999")))
-                .isInstanceOf(RecordException.class)
+                .isInstanceOf(BadRowException.class)
                 .hasMessageStartingWith("field c0 has more than 131072 digits");
     }
 
     @Test
-    void refuses_characters_that_the_charset_lacks() throws RecordException {
+    void refuses_characters_that_the_charset_lacks() throws BadRowException {
         RowFormat latin = new RowFormat(
                 ';', '"', Quotes.ALL_NON_NULL, "\r\n", Charset.forName("windows-1252"), "\\N", true, ZoneId.of("UTC"));
         assertThat(cells(latin, "Köln €", 5, null)).isEqualTo("\"Köln €\";\"5\";\\N\r\n");
         assertThatThrownBy(() -> cells(latin, "ok", "日本"))
-                .isInstanceOf(RecordException.class)
+                .isInstanceOf(BadRowException.class)
                 .hasMessage("field c1 has a character that windows-1252 lacks; see csv.file.charset");
         assertThat(cells("😀")).isEqualTo("😀\n");
         assertThatThrownBy(() -> cells(List.of("half \uD83D")))
@@ -206,7 +206,7 @@ class RowPrinterTest {
     }
 
     @Test
-    void warns_once_for_each_column_and_cause() throws RecordException {
+    void warns_once_for_each_column_and_cause() throws BadRowException {
         List<String> warnings = new ArrayList<>();
         RowPrinter printer = new RowPrinter(FORMAT, warnings::add);
         for (String text : Arrays.asList("=1", "@a", null, null)) {
@@ -224,11 +224,11 @@ class RowPrinterTest {
         return new RowFormat(',', '"', Quotes.MINIMAL, "\n", Charset.forName(charset), nullText, false, FORMAT.zone());
     }
 
-    private static String cells(Object... cells) throws RecordException {
+    private static String cells(Object... cells) throws BadRowException {
         return cells(FORMAT, cells);
     }
 
-    private static String cells(RowFormat format, Object... cells) throws RecordException {
+    private static String cells(RowFormat format, Object... cells) throws BadRowException {
         Row row = new Row();
         row.begin(new Columns());
         for (int i = 0; i < cells.length; i++) {
@@ -237,7 +237,7 @@ class RowPrinterTest {
         return new String(new RowPrinter(format, warning -> {}).row(row), format.charset());
     }
 
-    private static String print(RecordColumns parts, SinkRecord record) throws RecordException {
+    private static String print(RecordColumns parts, SinkRecord record) throws BadRowException {
         Columns columns = new Columns();
         Row row = new Row();
         parts.read(record, columns, row);

@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
@@ -72,9 +73,9 @@ public final class ChangeMaker {
     /**
      * Converts a record. Returns null for one without a value that is ignored.
      *
-     * @throws DocumentException when it can't become a document
+     * @throws BadRowException when it can't become a document
      */
-    public @Nullable Change make(SinkRecord record) throws DocumentException {
+    public @Nullable Change make(SinkRecord record) throws BadRowException {
         if (record.value() == null) {
             return TableDescription.isAllOf(record) ? preparation(record) : deletion(record);
         }
@@ -99,13 +100,13 @@ public final class ChangeMaker {
         try {
             Change change = make(record);
             return change == null || !change.replacesByKey() ? null : Arrays.asList(change.index(), change.id());
-        } catch (DocumentException e) {
+        } catch (BadRowException e) {
             return null; // The task reports it.
         }
     }
 
     /** An empty table gets the index and the mapping that a row of nulls would. */
-    private @Nullable Change preparation(SinkRecord record) throws DocumentException {
+    private @Nullable Change preparation(SinkRecord record) throws BadRowException {
         if (rules.toDataStream() || rules.upserts() || rules.index().hasFields()) {
             return null;
         }
@@ -119,16 +120,16 @@ public final class ChangeMaker {
                     false,
                     null);
         } catch (ValueException e) {
-            throw new DocumentException("the record " + e.reason());
+            throw new BadRowException("the record " + e.reason());
         }
     }
 
-    private @Nullable Change deletion(SinkRecord record) throws DocumentException {
+    private @Nullable Change deletion(SinkRecord record) throws BadRowException {
         return switch (rules.nullValues()) {
             case IGNORE -> null;
             case FAIL ->
-                throw new DocumentException(
-                        "the record has no value; set behavior.on.null.values to delete its document, or to ignore it");
+                throw BadRowException.of(
+                        "the record has no value; set {behavior.on.null.values} to delete its document, or to ignore it");
             case DELETE -> {
                 if (!rules.hasKey(record)) {
                     yield null; // No document belongs to this record alone.
@@ -140,10 +141,10 @@ public final class ChangeMaker {
         };
     }
 
-    private @Nullable String id(SinkRecord record) throws DocumentException {
+    private @Nullable String id(SinkRecord record) throws BadRowException {
         if (!rules.hasKey(record)) {
             if (rules.requiresKeys() && rules.usesKey(record)) {
-                throw new DocumentException("the record has no key for its id; set key.ignore=true");
+                throw BadRowException.of("the record has no key for its id; set {key.ignore=true}");
             }
             return rules.generatesIds()
                     ? null
@@ -154,34 +155,34 @@ public final class ChangeMaker {
     }
 
     /** Offsets only grow within a partition, so a repeated or late write never replaces a newer document. */
-    private long version(SinkRecord record) throws DocumentException {
+    private long version(SinkRecord record) throws BadRowException {
         if (rules.versionHeader() == null) {
             // A replayed dead letter competes with the offset at which it first failed.
             return Change.isReplayed(record) ? record.kafkaOffset() : record.originalKafkaOffset();
         }
         Header header = record.headers().lastWithName(rules.versionHeader());
         if (header == null || header.value() == null) {
-            throw new DocumentException("header '" + rules.versionHeader() + "' is missing (external.version.header)");
+            throw BadRowException.of("header '{}' is missing ({external.version.header})", rules.versionHeader());
         }
         try {
             long version = Long.parseLong(header.value().toString().strip());
             if (version < 0) { // Elasticsearch would refuse the whole request.
-                throw new DocumentException("header '" + rules.versionHeader() + "' is negative");
+                throw new BadRowException("header '" + rules.versionHeader() + "' is negative");
             }
             return version;
         } catch (NumberFormatException e) {
-            throw new DocumentException("header '" + rules.versionHeader() + "' is no whole number");
+            throw new BadRowException("header '" + rules.versionHeader() + "' is no whole number");
         }
     }
 
-    private static void requireFields(Object value) throws DocumentException {
+    private static void requireFields(Object value) throws BadRowException {
         if (!ValueText.isNested(value) || value instanceof Collection) {
-            throw new DocumentException("the value is " + value.getClass().getSimpleName()
+            throw new BadRowException("the value is " + value.getClass().getSimpleName()
                     + ", not a struct or map of fields; use another converter, or the HoistField transform");
         }
     }
 
-    private Object timestamp(SinkRecord record) throws DocumentException {
+    private Object timestamp(SinkRecord record) throws BadRowException {
         String field = rules.timestampField();
         String name = field == null ? DocumentJson.TIMESTAMP : field;
         SchemaAndValue found = Fields.find(record.value(), name);
@@ -189,14 +190,14 @@ public final class ChangeMaker {
         try {
             timestamp = found == null ? null : ConnectValues.toJava(found.schema(), found.value());
         } catch (ValueException e) {
-            throw new DocumentException(e.in(name).getMessage());
+            throw new BadRowException(e.in(name));
         }
         if (timestamp == null && field == null) {
             timestamp = record.timestamp();
         }
         if (timestamp == null) {
-            throw new DocumentException(
-                    "there is no timestamp, which a data stream needs; see data.stream.timestamp.field");
+            throw BadRowException.of(
+                    "there is no timestamp, which a data stream needs; see {data.stream.timestamp.field}");
         }
         return timestamp instanceof Long ms ? Instant.ofEpochMilli(ms).toString() : timestamp;
     }

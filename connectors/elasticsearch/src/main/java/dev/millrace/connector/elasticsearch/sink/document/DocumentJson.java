@@ -7,6 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.mapping.FieldType;
 import dev.millrace.connector.elasticsearch.sink.mapping.MappedField;
 import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
@@ -14,6 +15,8 @@ import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.JsonReader;
 import dev.millrace.rows.value.Numbers;
@@ -58,26 +61,26 @@ public final class DocumentJson {
     private final Change change;
     private final Forms forms;
     private final NewFields newFields;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
 
     /** An upsert merges objects, and replaces an array as a whole. */
     private int arrayDepth;
 
-    public DocumentJson(Change change, Forms forms, NewFields newFields, Consumer<String> warnings) {
+    public DocumentJson(Change change, Forms forms, NewFields newFields, Consumer<Problem> warnings) {
         this.change = change;
         this.forms = forms;
         this.newFields = newFields;
         this.warnings = warnings;
     }
 
-    /** @throws DocumentException naming a field that can't be written */
-    public byte[] write(MappedField mapping) throws DocumentException {
+    /** @throws BadRowException naming a field that can't be written */
+    public byte[] write(MappedField mapping) throws BadRowException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             Object fields = fit(change.record().valueSchema(), change.record().value(), mapping);
             WRITER.write(json, null, withTimestamp(fields));
         } catch (ValueException e) {
-            throw new DocumentException(e.getMessage());
+            throw new BadRowException(e);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory can't fail", e);
         }
@@ -167,7 +170,7 @@ public final class DocumentJson {
             if (!change.replacesByKey() || !UnavailableValue.is(value)) {
                 fields.put(name, fit(schema, value, parent.child(name)));
             } else if (change.action() != Action.UPSERT || arrayDepth > 0) {
-                throw new ValueException(UnavailableValue.REASON + ", or write.method=upsert");
+                throw ValueException.of("{}, or {write.method=upsert}", UnavailableValue.REASON);
             }
         } catch (ValueException e) {
             throw e.in(name);
@@ -243,7 +246,7 @@ public final class DocumentJson {
     }
 
     private void warn(MappedField field, String consequence) {
-        warnings.accept("Field " + field.path() + " of index " + change.index() + " has the type " + field.type() + ", "
-                + consequence);
+        warnings.accept(Code.CHANGED_VALUE.of(
+                "Field {} of index {} has the type {}, {}", field.path(), change.index(), field.type(), consequence));
     }
 }

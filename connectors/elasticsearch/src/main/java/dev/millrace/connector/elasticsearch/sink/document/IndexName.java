@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Fields;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public final class IndexName {
 
     /** One piece of a name. */
     private interface Part {
-        String of(SinkRecord record) throws DocumentException;
+        String of(SinkRecord record) throws BadRowException;
     }
 
     private final List<Part> parts = new ArrayList<>();
@@ -58,8 +59,7 @@ public final class IndexName {
         name.parts.add(record -> {
             String found = names.get(record.topic());
             if (found == null) {
-                throw new DocumentException(
-                        "topic " + record.topic() + " is missing in topic.to.external.resource.mapping");
+                throw BadRowException.of("topic {} is missing in {topic.to.external.resource.mapping}", record.topic());
             }
             return found;
         });
@@ -110,7 +110,7 @@ public final class IndexName {
     }
 
     /** Returns the name for a record, in lower case as Elasticsearch requires it. */
-    public String of(SinkRecord record) throws DocumentException {
+    public String of(SinkRecord record) throws BadRowException {
         StringBuilder name = new StringBuilder();
         for (Part part : parts) {
             name.append(part.of(record));
@@ -118,23 +118,23 @@ public final class IndexName {
         return name.toString().toLowerCase(Locale.ROOT);
     }
 
-    private static Instant time(SinkRecord record) throws DocumentException {
+    private static Instant time(SinkRecord record) throws BadRowException {
         Long timestamp = record.timestamp();
         if (timestamp == null) {
-            throw new DocumentException("the record has no timestamp, which the name of its index needs");
+            throw new BadRowException("the record has no timestamp, which the name of its index needs");
         }
         return Instant.ofEpochMilli(timestamp);
     }
 
-    private static String field(SinkRecord record, String name) throws DocumentException {
+    private static String field(SinkRecord record, String name) throws BadRowException {
         SchemaAndValue field = Fields.find(record.value(), name);
         if (field == null || field.value() == null) {
-            throw new DocumentException("field '" + name + "' is missing, which the name of its index needs");
+            throw new BadRowException("field '" + name + "' is missing, which the name of its index needs");
         }
         try {
             return KeyText.of(field.schema(), field.value());
         } catch (ValueException e) {
-            throw new DocumentException(e.in(name).getMessage());
+            throw new BadRowException(e.in(name));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.sink.document;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
@@ -29,7 +30,7 @@ final class KeyText {
     private KeyText() {}
 
     /** Returns the id for a key. A key of one field has the id of that field's value. */
-    static String id(@Nullable Schema schema, Object key) throws DocumentException {
+    static String id(@Nullable Schema schema, Object key) throws BadRowException {
         String id;
         try {
             id = key instanceof Struct groups
@@ -37,11 +38,11 @@ final class KeyText {
                     ? ofGroups(groups)
                     : text(schema, key);
         } catch (ValueException e) {
-            throw new DocumentException("the key can't be an id: " + e.getMessage() + "; set key.ignore=true");
+            throw BadRowException.of("the key can't be an id: {}; set {key.ignore=true}", e.getMessage());
         }
         int length = id.getBytes(StandardCharsets.UTF_8).length;
         if (length == 0 || length > ID_BYTES_MAX) {
-            throw new DocumentException("the key has " + length + " bytes, and an id has 1 to " + ID_BYTES_MAX);
+            throw new BadRowException("the key has " + length + " bytes, and an id has 1 to " + ID_BYTES_MAX);
         }
         return id;
     }

@@ -7,7 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.Indexes;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
@@ -25,7 +25,7 @@ final class IndexRepair implements TargetRepair {
     private static final byte[] NO_DOCUMENT = {};
 
     private interface Step {
-        void run() throws IOException, DocumentException;
+        void run() throws IOException, BadRowException;
     }
 
     private final IndexTarget target;
@@ -92,7 +92,7 @@ final class IndexRepair implements TargetRepair {
         });
     }
 
-    private void write(Change change) throws IOException, DocumentException {
+    private void write(Change change) throws IOException, BadRowException {
         byte[] document = change.action() == Action.DELETE ? NO_DOCUMENT : indexes.document(change);
         if (change.action() == Action.PREPARE) {
             return;
@@ -119,7 +119,7 @@ final class IndexRepair implements TargetRepair {
     private void run(Step step) {
         try {
             step.run();
-        } catch (DocumentException e) {
+        } catch (BadRowException e) {
             requests.report(e.reason());
         } catch (IOException | ElasticsearchException e) {
             throw target.failure("repair the documents", e);

@@ -7,7 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.connector.elasticsearch.sink.Indexes;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
-import dev.millrace.connector.elasticsearch.sink.document.DocumentException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.verify.SinkTarget;
@@ -61,7 +61,7 @@ public final class IndexTarget implements SinkTarget {
     public String table(SinkRecord record) {
         try {
             return config.documentRules().index().of(record);
-        } catch (DocumentException e) {
+        } catch (BadRowException e) {
             return "indexes of " + record.topic(); // Only values tell their names. No index has this one.
         }
     }
@@ -81,7 +81,7 @@ public final class IndexTarget implements SinkTarget {
             return change.action() == Change.Action.DELETE
                     ? rows.deleted(change)
                     : rows.expected(change, indexes.expected(change));
-        } catch (DocumentException | ValueException e) {
+        } catch (BadRowException | ValueException e) {
             throw new DataException(e.getMessage(), e);
         } catch (IOException e) {
             throw failure("read index " + table(record), e);

@@ -1,6 +1,7 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,8 +107,8 @@ public final class DocumentReader {
         }
         findings.warn(
                 name,
-                "numbers that no int64 or float64 holds, which are read as text;"
-                        + " set output.format.value=schema to read them as decimals");
+                Text.format(
+                        "numbers that no int64 or float64 holds, which are read as text; set {output.format.value=schema} to read them as decimals"));
         return value.asText();
     }
 }

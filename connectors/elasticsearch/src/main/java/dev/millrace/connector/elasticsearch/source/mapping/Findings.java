@@ -1,6 +1,10 @@
 package dev.millrace.connector.elasticsearch.source.mapping;
 
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -15,18 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Findings {
 
-    private static final String SCHEMALESS = "; set output.format.value=schemaless to read documents as they are";
+    private static final Text SCHEMALESS =
+            Text.format("; set {output.format.value=schemaless} to read documents as they are");
 
     private final String index;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
     private final Set<String> severalValues = new TreeSet<>();
     private final Map<String, Schema> widened = new HashMap<>();
-    private @Nullable String malformed;
+    private @Nullable Text malformed;
     private boolean hasUnmapped;
     private String document = "";
     private Set<String> ignoredFields = Set.of();
 
-    public Findings(String index, Consumer<String> warnings) {
+    public Findings(String index, Consumer<Problem> warnings) {
         this.index = index;
         this.warnings = warnings;
     }
@@ -50,8 +55,10 @@ public final class Findings {
         if (ignoredFields.contains(field)) {
             loses(field, "values that are no " + expected + ", which are read as null");
         } else if (malformed == null) {
-            malformed = Printable.line(
-                    "document " + document + ": field '" + field + "' has a value that is no " + expected + SCHEMALESS);
+            malformed = Text.of(
+                    Printable.line(
+                            "document " + document + ": field '" + field + "' has a value that is no " + expected),
+                    SCHEMALESS);
         }
     }
 
@@ -74,11 +81,11 @@ public final class Findings {
 
     /** Reports values that the schema changes. */
     void loses(String field, String values) {
-        warn(field, values + SCHEMALESS);
+        warn(field, Text.of(values, SCHEMALESS));
     }
 
-    void warn(String field, String finding) {
-        warnings.accept("Field " + field + " of index " + index + " has " + finding);
+    void warn(String field, Object finding) {
+        warnings.accept(Code.CHANGED_VALUE.of("Field {} of index {} has {}", Term.column(field), index, finding));
     }
 
     /** Returns the schemas that fields need instead of those of their mapping, by path. */
@@ -87,12 +94,15 @@ public final class Findings {
     }
 
     /** Returns the cause and the remedy in one line; null if all documents could be converted. */
-    public @Nullable String message() {
+    public @Nullable Text message() {
         if (severalValues.isEmpty()) {
             return malformed;
         }
         String fields = String.join(",", severalValues);
-        return "fields with several values in one document: " + fields + "; set field.as.array.include=" + fields
-                + " to read them as arrays, or output.format.value=schemaless";
+        return Text.format(
+                "fields with several values in one document: {}; set {field.as.array.include={}} to read them as arrays,"
+                        + " or {output.format.value=schemaless}",
+                fields,
+                fields);
     }
 }

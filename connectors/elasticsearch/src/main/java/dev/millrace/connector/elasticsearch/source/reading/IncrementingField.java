@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.source.reading;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Set;
 
 /** The field that orders documents, as the mapping of an index has it. */
@@ -24,8 +25,12 @@ public record IncrementingField(String name, String type) {
     /** @throws IllegalArgumentException for a type that can't order documents */
     public IncrementingField {
         if (!SORTABLE.contains(type)) {
-            throw new IllegalArgumentException("field '" + name + "' is of the type " + type
-                    + "; set incrementing.field.name to a date, a number or a keyword");
+            throw Code.INVALID_SETTING
+                    .of(
+                            "field '{}' is of the type {}; set {incrementing.field.name} to a date, a number or a keyword",
+                            name,
+                            type)
+                    .inside(IllegalArgumentException::new);
         }
     }
 

@@ -2,6 +2,9 @@ package dev.millrace.connector.elasticsearch.source.reading;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -64,12 +67,10 @@ public record Position(@Nullable Object value, long seqNo, List<String> ids) {
         left.remove(SHARDS);
         boolean isComplete = hasField ? value instanceof Number || value instanceof String : value == null;
         if (!left.isEmpty() || !isComplete || !(seqNo instanceof Number || (seqNo == null && hasField))) {
-            throw new IllegalArgumentException(
-                    hasField
-                            ? "expected an offset such as {\"value\": 17}, with a value of incrementing.field.name; not "
-                                    + offset
-                            : "expected an offset such as {\"seq_no\": 17}, as there is no incrementing.field.name; not "
-                                    + offset);
+            String example = hasField ? "{\"value\": 17}, with a value of " : "{\"seq_no\": 17}, as there is no ";
+            Term field = Term.setting("incrementing.field.name");
+            throw Problem.of(Code.STALE_OFFSETS, "expected an offset such as " + example, field, "; not " + offset)
+                    .inside(IllegalArgumentException::new);
         }
         if (index != null && uuid != null && !index.equals(uuid)) {
             return null;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker.NullValues;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.type.LogicalType;
@@ -34,17 +35,17 @@ class ChangeMakerTest {
                 null));
     }
 
-    private static Change change(Object key, Object value) throws DocumentException {
+    private static Change change(Object key, Object value) throws BadRowException {
         Schema keySchema = key instanceof Struct struct ? struct.schema() : null;
         return maker(NullValues.FAIL).make(new SinkRecord("orders", 0, keySchema, key, null, value, 3));
     }
 
-    private static String id(Object key) throws DocumentException {
+    private static String id(Object key) throws BadRowException {
         return change(key, Map.of()).id();
     }
 
     @Test
-    void a_replayed_record_has_its_first_offset_as_version() throws DocumentException {
+    void a_replayed_record_has_its_first_offset_as_version() throws BadRowException {
         var replayed = new SinkRecord(
                 "orders",
                 3,
@@ -64,7 +65,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void text_and_numbers_are_ids_as_they_are() throws DocumentException {
+    void text_and_numbers_are_ids_as_they_are() throws BadRowException {
         assertThat(id("a b")).isEqualTo("a b");
         assertThat(id(7L)).isEqualTo("7");
         assertThat(id(1e10)).isEqualTo("1.0E10");
@@ -72,7 +73,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void a_key_of_one_field_has_the_id_of_its_value() throws DocumentException {
+    void a_key_of_one_field_has_the_id_of_its_value() throws BadRowException {
         Schema schema =
                 SchemaBuilder.struct().field("id", Schema.OPTIONAL_INT32_SCHEMA).build();
         assertThat(id(new Struct(schema).put("id", 7))).isEqualTo("7");
@@ -81,7 +82,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void a_key_of_several_fields_has_one_id_whatever_their_order() throws DocumentException {
+    void a_key_of_several_fields_has_one_id_whatever_their_order() throws BadRowException {
         Schema schema = SchemaBuilder.struct()
                 .field("b", Schema.STRING_SCHEMA)
                 .field("a", Schema.INT32_SCHEMA)
@@ -93,7 +94,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void keys_that_are_microseconds_apart_have_different_ids() throws DocumentException {
+    void keys_that_are_microseconds_apart_have_different_ids() throws BadRowException {
         Schema schema = SchemaBuilder.struct()
                 .field("sensor", Schema.INT32_SCHEMA)
                 .field("at", ConnectTypes.builder(LogicalType.MICRO_TIMESTAMP).build())
@@ -103,7 +104,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void ignores_the_keys_of_the_named_topics_only() throws DocumentException {
+    void ignores_the_keys_of_the_named_topics_only() throws BadRowException {
         ChangeMaker maker = maker(NullValues.DELETE);
         assertThat(maker.make(new SinkRecord("clicks", 2, null, "user", null, Map.of("n", 1), 7)))
                 .extracting(Change::id)
@@ -116,7 +117,7 @@ class ChangeMakerTest {
     }
 
     @Test
-    void the_record_for_an_empty_table_deletes_nothing() throws DocumentException {
+    void the_record_for_an_empty_table_deletes_nothing() throws BadRowException {
         var empty = new SinkRecord("orders", 2, null, "0", null, null, 7);
         empty.headers().add(new TableDescription(SchemaBuilder.struct().build(), List.of()).header());
         assertThat(maker(NullValues.DELETE).make(empty).action()).isEqualTo(Change.Action.PREPARE);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connector.elasticsearch.sink.document.Change.Action;
 import dev.millrace.connector.elasticsearch.sink.mapping.IndexMapping;
 import dev.millrace.connector.elasticsearch.sink.mapping.NewFields;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
@@ -41,12 +42,16 @@ class DocumentJsonTest {
         return write(IndexMapping.of(new ObjectMapper().readTree(mapping.replace('\'', '"')), true), value);
     }
 
-    private String write(IndexMapping mapping, Object value) throws DocumentException {
+    private String write(IndexMapping mapping, Object value) throws BadRowException {
         Schema schema = value instanceof Struct struct ? struct.schema() : null;
         SinkRecord record = new SinkRecord("orders", 0, null, "key", schema, value, 3);
         NewFields fields = new NewFields(mapping);
         Change change = new Change(record, "orders", "key", action, 3L, true, null);
-        byte[] json = new DocumentJson(change, new DocumentJson.Forms(compactsMaps, false), fields, warnings::add)
+        byte[] json = new DocumentJson(
+                        change,
+                        new DocumentJson.Forms(compactsMaps, false),
+                        fields,
+                        warning -> warnings.add(warning.toString()))
                 .write(mapping.root());
         additions = fields.request();
         return new String(json, StandardCharsets.UTF_8).replace('"', '\'');

@@ -3,6 +3,7 @@ package dev.millrace.connector.elasticsearch.sink.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.support.BadRowException;
 import java.util.Map;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -21,12 +22,12 @@ class IndexNameTest {
             1_700_000_000_000L,
             TimestampType.CREATE_TIME);
 
-    private String name(String format) throws DocumentException {
+    private String name(String format) throws BadRowException {
         return new IndexName(format).of(record);
     }
 
     @Test
-    void has_topic_time_and_fields_in_lower_case() throws DocumentException {
+    void has_topic_time_and_fields_in_lower_case() throws BadRowException {
         assertThat(name("Shop-${topic}-${timestamp:yyyy.MM}-${field:country}-${field:user.id}"))
                 .isEqualTo("shop-orders-2023.11-de-7");
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DocumentReaderTest {
 
     private final List<String> warnings = new ArrayList<>();
-    private final Findings findings = new Findings("orders", warnings::add);
+    private final Findings findings = new Findings("orders", warning -> warnings.add(warning.toString()));
 
     private static JsonNode json(String text) throws IOException {
         return ExactJson.read(
@@ -50,7 +50,7 @@ class DocumentReaderTest {
         assertThat(read(tags, "{'tags':[]}").get("tags")).isNull();
         assertThat(findings.message()).isNull();
         read(tags, "{'tags':['x','y']}");
-        assertThat(findings.message()).contains("set field.as.array.include=tags");
+        assertThat(findings.message()).asString().contains("set field.as.array.include=tags");
     }
 
     @Test
@@ -139,6 +139,7 @@ class DocumentReaderTest {
         assertThat(findings.message()).isNull();
         read(types, "{'n':{}}");
         assertThat(findings.message())
+                .asString()
                 .isEqualTo(
                         "document a: field 'n' has a value that is no integer; set output.format.value=schemaless to read documents as"
                                 + " they are");

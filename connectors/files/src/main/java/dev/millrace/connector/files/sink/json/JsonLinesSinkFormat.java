@@ -13,7 +13,7 @@ import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.sink.row.Placeholders;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
@@ -77,7 +77,7 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
     }
 
     @Override
-    public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
+    public byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException {
         try {
             JsonGenerator json = generator == null ? JSON.createGenerator(line) : generator;
             generator = null;
@@ -88,12 +88,12 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
             generator = json;
             return line.toBytes();
         } catch (ValueException | IOException e) {
-            throw new RecordException(String.valueOf(e.getMessage()));
+            throw new BadRowException(String.valueOf(e.getMessage()));
         }
     }
 
     private void write(SinkRecord record, RecordColumns columns, JsonGenerator json)
-            throws IOException, ValueException, RecordException {
+            throws IOException, ValueException, BadRowException {
         if (columns.isWholeValue()) {
             Placeholders.requireNone(record.value());
             if (record.value() instanceof Struct struct) {

@@ -9,7 +9,7 @@ import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.SinkSettings;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.connect.Widening;
@@ -161,7 +161,7 @@ public final class ParquetSinkFormat implements SinkFormat {
         }
 
         @Override
-        public byte[] encode(SinkRecord record, RecordColumns columns) throws RecordException {
+        public byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException {
             try {
                 try {
                     encode(record, columns, !isTable);
@@ -170,13 +170,13 @@ public final class ParquetSinkFormat implements SinkFormat {
                     encode(record, columns, false);
                 }
             } catch (ValueException e) {
-                throw new RecordException(e.getMessage());
+                throw new BadRowException(e);
             }
             return row.toBytes();
         }
 
         private void encode(SinkRecord record, RecordColumns columns, boolean widens)
-                throws ValueException, RecordException {
+                throws ValueException, BadRowException {
             row.clear();
             if (record.value() instanceof Struct struct && hasLayout(struct, columns)) {
                 Column.Group.encodeFields(layout.schema().columns(), struct, row);
@@ -188,7 +188,7 @@ public final class ParquetSinkFormat implements SinkFormat {
         }
 
         @Override
-        public void describe(SinkRecord blank, RecordColumns columns) throws RecordException {
+        public void describe(SinkRecord blank, RecordColumns columns) throws BadRowException {
             if (blank.value() instanceof Struct struct && isWhole(struct, columns)) {
                 use(struct.schema(), false, layoutFor(struct.schema(), false));
             } else {

@@ -4,11 +4,11 @@ import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Json;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Message;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.social.source.http.WebSocketStream;
+import dev.millrace.connector.support.BadRowException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +73,8 @@ public final class BlueskyFeed implements Feed {
             if (post != null) {
                 listener.onPost(post, true);
             }
-        } catch (MalformedMessageException e) {
-            listener.onMalformed(message.text(), e.reason());
+        } catch (BadRowException e) {
+            listener.onMalformed(message.text(), e);
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.millrace.connector.social.source.bluesky;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Json;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.connector.support.BadRowException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ final class JetstreamEvents {
     private JetstreamEvents() {}
 
     /** Returns the new post, or null for any other event. */
-    static @Nullable Post toPost(JsonNode event) throws MalformedMessageException {
+    static @Nullable Post toPost(JsonNode event) throws BadRowException {
         long timeUs = Json.position(event, "time_us");
         JsonNode commit = event.path("commit");
         if (!commit.path("operation").asText().equals("create")

@@ -1,5 +1,6 @@
 package dev.millrace.connector.social.source.feed;
 
+import dev.millrace.connector.support.BadRowException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,6 @@ public interface Feed {
         /** @param replayed whether the connection also delivers posts from before it was opened */
         void onPost(Post post, boolean replayed) throws InterruptedException;
 
-        void onMalformed(String message, String reason) throws InterruptedException;
+        void onMalformed(String message, BadRowException reason) throws InterruptedException;
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.millrace.connector.support.BadRowException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -34,19 +35,19 @@ public final class Json {
     }
 
     /** Returns a required text field. */
-    public static String text(JsonNode object, String field) throws MalformedMessageException {
+    public static String text(JsonNode object, String field) throws BadRowException {
         JsonNode value = object.path(field);
         if (!value.isTextual()) {
-            throw new MalformedMessageException(field + " is missing or is not text");
+            throw new BadRowException(field + " is missing or is not text");
         }
         return value.textValue();
     }
 
     /** Returns a required positive number, which may be written as text. */
-    public static long position(JsonNode object, String field) throws MalformedMessageException {
+    public static long position(JsonNode object, String field) throws BadRowException {
         long position = object.path(field).asLong();
         if (position <= 0) {
-            throw new MalformedMessageException(field + " is missing or is not a positive number");
+            throw new BadRowException(field + " is missing or is not a positive number");
         }
         return position;
     }

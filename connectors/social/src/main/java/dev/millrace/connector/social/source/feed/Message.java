@@ -1,6 +1,7 @@
 package dev.millrace.connector.social.source.feed;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.connector.support.BadRowException;
 
 /**
  * A line or a WebSocket message.
@@ -10,13 +11,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record Message(String text, boolean truncated) {
 
     /** Parses the text as a JSON object. */
-    public JsonNode json() throws MalformedMessageException {
+    public JsonNode json() throws BadRowException {
         if (truncated) {
-            throw new MalformedMessageException("longer than message.max.length");
+            throw BadRowException.of("longer than {message.max.length}");
         }
         JsonNode json = Json.parseOrMissing(text);
         if (!json.isObject()) {
-            throw new MalformedMessageException("not a JSON object");
+            throw new BadRowException("not a JSON object");
         }
         return json;
     }

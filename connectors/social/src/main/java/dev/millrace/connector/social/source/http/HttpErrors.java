@@ -3,6 +3,7 @@ package dev.millrace.connector.social.source.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Json;
+import dev.millrace.rows.contract.problem.Text;
 import java.net.URI;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
@@ -33,7 +34,7 @@ final class HttpErrors {
         if (status >= 500 || status == 408) {
             return new DisconnectException(DisconnectException.Kind.SERVER, message, retryAfterMs);
         }
-        throw new RefusedException(status, message + ": " + remedy(status));
+        throw new RefusedException(status, Text.format("{}: {}", message, remedy(status)));
     }
 
     private String reason(String body) {
@@ -46,15 +47,15 @@ final class HttpErrors {
                 .orElse("");
     }
 
-    private String remedy(int status) {
+    private Object remedy(int status) {
         if (status / 100 == 3) {
             return "redirects are not followed, so set url to the final address";
         }
         if (token.isPresent() && status == 401) {
-            return "set access.token to a valid token";
+            return Text.format("set {access.token} to a valid token");
         }
         if (token.isPresent() && (status == 402 || status == 403)) {
-            return "check the permissions and the plan of the account behind access.token";
+            return Text.format("check the permissions and the plan of the account behind {access.token}");
         }
         return "check url and the settings of the network";
     }

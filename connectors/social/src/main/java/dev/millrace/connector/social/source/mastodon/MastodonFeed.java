@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Message;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
 import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.social.source.http.RefusedException;
 import dev.millrace.connector.social.source.http.ResponseBody;
+import dev.millrace.connector.support.BadRowException;
+import dev.millrace.rows.contract.problem.Code;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,8 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a timeline of a Mastodon server. A position is the id of a status. The stream has no cursor, so a gap is read from the
@@ -29,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MastodonFeed implements Feed {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MastodonFeed.class);
     private static final int PAGE_SIZE = 40;
 
     /** An id is a time in milliseconds, followed by these bits. */
@@ -105,9 +103,9 @@ public final class MastodonFeed implements Feed {
     /** A disabled feed opens and stays silent, unless the user's role may view it. */
     private void maybeWarn(List<String> disabled) {
         if (!disabled.isEmpty() && !disabled.equals(disabledParts)) {
-            LOG.warn(
+            Code.LEFT_OUT.warn(
                     "{} has disabled the {} posts of the timeline {}, so they arrive only for its staff; choose another"
-                            + " mastodon.timeline or server",
+                            + " {mastodon.timeline} or server",
                     url,
                     String.join(" and ", disabled),
                     timeline.name());
@@ -156,10 +154,12 @@ public final class MastodonFeed implements Feed {
             page = client.get(url + timeline.pagePath() + query);
         } catch (RefusedException e) {
             if (e.status() == 403 && timeline.isList()) {
-                throw new ConnectException(
-                        url + " refuses the pages of " + timeline.name()
-                                + ": set access.token to a token with the scopes" + " read:statuses and read:lists",
-                        e);
+                throw Code.ACCESS_DENIED
+                        .of(
+                                "{} refuses the pages of {}: set {access.token} to a token with the scopes read:statuses and read:lists",
+                                url,
+                                timeline.name())
+                        .toException(e);
             }
             throw e;
         }
@@ -185,8 +185,8 @@ public final class MastodonFeed implements Feed {
             if (post != null) {
                 listener.onPost(post, replayed);
             }
-        } catch (MalformedMessageException e) {
-            listener.onMalformed(message.text(), e.reason());
+        } catch (BadRowException e) {
+            listener.onMalformed(message.text(), e);
         }
     }
 }

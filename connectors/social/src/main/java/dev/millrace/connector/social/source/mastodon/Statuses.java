@@ -2,8 +2,8 @@ package dev.millrace.connector.social.source.mastodon;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Json;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.connector.support.BadRowException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jsoup.Jsoup;
@@ -19,13 +19,13 @@ final class Statuses {
     private Statuses() {}
 
     /** Returns the post, or null for a boost, which has no text of its own. */
-    static @Nullable Post toPost(JsonNode status, Instant received) throws MalformedMessageException {
+    static @Nullable Post toPost(JsonNode status, Instant received) throws BadRowException {
         if (status.hasNonNull("reblog")) {
             return null;
         }
         long id = Json.position(status, "id");
         Instant createdAt = Json.time(status.path("created_at"))
-                .orElseThrow(() -> new MalformedMessageException("created_at is missing or is not a time"));
+                .orElseThrow(() -> new BadRowException("created_at is missing or is not a time"));
         return new Post(
                 id,
                 Long.toString(id),

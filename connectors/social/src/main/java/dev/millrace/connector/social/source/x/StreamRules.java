@@ -3,6 +3,7 @@ package dev.millrace.connector.social.source.x;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.http.ApiClient;
+import dev.millrace.rows.contract.problem.Code;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /**
  * The connector's rules. X stores rules per app, so the connector marks its own with a tag and never deletes others.
@@ -32,8 +32,8 @@ public record StreamRules(String tag, List<String> values) {
             }
         }
         if (values.isEmpty() && obsolete.size() == existing.size()) {
-            throw new ConnectException(
-                    "x.rules is empty and the app has no other rules: set it to a rule such as '#java -is:retweet'");
+            throw Code.INVALID_SETTING.error(
+                    "{x.rules} is empty and the app has no other rules: set it to a rule such as '#java -is:retweet'");
         }
         // Deleting comes first, because a plan allows only so many rules.
         if (!obsolete.isEmpty()) {
@@ -73,9 +73,10 @@ public record StreamRules(String tag, List<String> values) {
         for (JsonNode error : client.post(url, change).path("errors")) {
             String title = error.path("title").asText(error.toString());
             if (!title.equals("DuplicateRule")) {
-                throw new ConnectException("X refuses the rule '"
-                        + client.quote(error.path("value").asText()) + "' ("
-                        + client.quote(error.at("/details/0").asText(title)) + "): correct x.rules");
+                throw Code.INVALID_SETTING.error(
+                        "X refuses the rule '{}' ({}): correct {x.rules}",
+                        client.quote(error.path("value").asText()),
+                        client.quote(error.at("/details/0").asText(title)));
             }
         }
     }

@@ -2,8 +2,8 @@ package dev.millrace.connector.social.source.x;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Json;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Post;
+import dev.millrace.connector.support.BadRowException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ final class Tweets {
     }
 
     /** Returns the post, or null for an edit, which arrives with an id of its own. */
-    static @Nullable Post toPost(JsonNode message) throws MalformedMessageException {
+    static @Nullable Post toPost(JsonNode message) throws BadRowException {
         JsonNode tweet = message.path("data");
         long id = Json.position(tweet, "id");
         if (tweet.at("/edit_history_tweet_ids/0").asLong(id) != id) {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
-import dev.millrace.connector.social.source.feed.MalformedMessageException;
 import dev.millrace.connector.social.source.feed.Message;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
 import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.social.source.http.ResponseBody;
+import dev.millrace.connector.support.BadRowException;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +81,8 @@ public final class XFeed implements Feed {
             if (post != null) {
                 listener.onPost(post, replayed);
             }
-        } catch (MalformedMessageException e) {
-            listener.onMalformed(line.text(), e.reason());
+        } catch (BadRowException e) {
+            listener.onMalformed(line.text(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class Columns {
     private int namesLength;
 
     /** Returns the index of a column, and adds the column if it is new. */
-    int indexOf(int part, String name) throws RecordException {
+    int indexOf(int part, String name) throws BadRowException {
         while (indexes.size() <= part) {
             indexes.add(new HashMap<>());
         }
@@ -34,10 +35,10 @@ public final class Columns {
             return index;
         }
         if (names.size() == COUNT_MAX) {
-            throw new RecordException("more than " + COUNT_MAX + " different fields; name those to write in fields");
+            throw new BadRowException("more than " + COUNT_MAX + " different fields; name those to write in fields");
         }
         if (name.length() > NAMES_LENGTH_MAX - namesLength) {
-            throw new RecordException("the names of the fields have more than " + NAMES_LENGTH_MAX
+            throw new BadRowException("the names of the fields have more than " + NAMES_LENGTH_MAX
                     + " characters in all; name those to write in fields");
         }
         names.add(name);

@@ -1,9 +1,11 @@
 package dev.millrace.connector.storage.sink.row;
 
 import dev.millrace.connector.storage.Compression;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -42,7 +44,7 @@ public final class FileNameTemplate {
 
     /** One piece of a name. The offset is that of the file's first record, or -1 to leave it out. */
     private interface Part {
-        String of(SinkRecord record, long startOffset) throws RecordException;
+        String of(SinkRecord record, long startOffset) throws BadRowException;
     }
 
     private final List<Part> parts = new ArrayList<>();
@@ -99,7 +101,9 @@ public final class FileNameTemplate {
     private static void requireInside(String template) {
         Path path = Path.of(VARIABLE.matcher(template).replaceAll("x"));
         if (path.isAbsolute() || !path.normalize().equals(path) || path.startsWith("..") || template.endsWith("/")) {
-            throw new IllegalArgumentException("expected a file name below output.path, without '..'");
+            throw Code.INVALID_SETTING
+                    .of("expected a file name below {output.path}, without '..'")
+                    .inside(IllegalArgumentException::new);
         }
     }
 
@@ -157,7 +161,7 @@ public final class FileNameTemplate {
                 return PathSegment.of(
                         field == null || field.value() == null ? "null" : text.of(field.schema(), field.value()));
             } catch (ValueException e) {
-                throw new RecordException(name, e);
+                throw new BadRowException(e.in(name));
             }
         };
     }
@@ -200,24 +204,24 @@ public final class FileNameTemplate {
     }
 
     /** Returns what the names of all files for records such as this one have in common. */
-    public String group(SinkRecord record) throws RecordException {
+    public String group(SinkRecord record) throws BadRowException {
         return name(record, -1);
     }
 
     /** Returns the name of a file that begins with this record, relative to the output folder. */
-    public String name(SinkRecord first) throws RecordException {
+    public String name(SinkRecord first) throws BadRowException {
         return name(first, isReplayed(first) ? first.kafkaOffset() : first.originalKafkaOffset());
     }
 
     /** Returns the name without its suffix. Only the first partition may use it, so that no two tasks choose it. */
-    public Optional<String> plainName(SinkRecord first) throws RecordException {
+    public Optional<String> plainName(SinkRecord first) throws BadRowException {
         return mayOmitSuffix() && !isReplayed(first) && partition(first) == 0
                 ? Optional.of(group(first))
                 : Optional.empty();
     }
 
     /** Returns the name of a partition's only file, which is the same for all its records. */
-    public String onlyName(SinkRecord record) throws RecordException {
+    public String onlyName(SinkRecord record) throws BadRowException {
         return plainName(record).orElse(name(record, 0));
     }
 
@@ -241,7 +245,7 @@ public final class FileNameTemplate {
         return topic.startsWith("__millrace-replay-");
     }
 
-    private String name(SinkRecord record, long startOffset) throws RecordException {
+    private String name(SinkRecord record, long startOffset) throws BadRowException {
         StringBuilder name = new StringBuilder();
         for (Part part : parts) {
             name.append(part.of(record, startOffset));

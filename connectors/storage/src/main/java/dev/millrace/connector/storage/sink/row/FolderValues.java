@@ -3,17 +3,20 @@ package dev.millrace.connector.storage.sink.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.storage.store.FolderFields;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Spells both sides of a folder {@code name=value} so that Spark, pyarrow and DuckDB read the same. They all prefer the folder's
@@ -22,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * <p>Spark takes each {@code %XX} for one character, and the others take it for a byte of UTF-8, so only ASCII is escaped.
  */
 public final class FolderValues {
-
-    private static final Logger LOG = LoggerFactory.getLogger(FolderValues.class);
 
     /** The limit of file systems, and of MinIO, for a folder's name. */
     private static final int FOLDER_BYTES_MAX = 255;
@@ -68,7 +69,7 @@ public final class FolderValues {
      *
      * @param start the folder's name up to there
      */
-    String value(String start, String field, @Nullable SchemaAndValue found) throws RecordException {
+    String value(String start, String field, @Nullable SchemaAndValue found) throws BadRowException {
         if (found == null || found.value() == null) {
             return FolderFields.NULL;
         }
@@ -81,7 +82,7 @@ public final class FolderValues {
             }
             return value.isEmpty() ? empty(field) : fitted(field, value, FOLDER_BYTES_MAX - bytes(start));
         } catch (ValueException e) {
-            throw new RecordException(field, e);
+            throw new BadRowException(e.in(field));
         }
     }
 
@@ -89,7 +90,10 @@ public final class FolderValues {
     void checkHidden(String field, String folderValue, SchemaAndValue found) {
         // A month 3 is in the folder 03.
         if (!isTextOf(found, folderValue) && !isTextOf(found, folderValue.replaceFirst("^0+(?=\\d)", ""))) {
-            warn(field, "has the name of a folder in path.format, whose value readers show in its place; rename one");
+            warn(
+                    field,
+                    Text.format(
+                            "has the name of a folder in {path.format}, whose value readers show in its place; rename one"));
         }
     }
 
@@ -108,7 +112,8 @@ public final class FolderValues {
         }
         warn(
                 field,
-                "has empty text, and Spark refuses a table with such a folder; for Spark, set partition.empty.as.null=true");
+                Text.format(
+                        "has empty text, and Spark refuses a table with such a folder; for Spark, set {partition.empty.as.null=true}"));
         return "";
     }
 
@@ -133,8 +138,9 @@ public final class FolderValues {
             return whole;
         }
         if (isOnlyCopy) {
-            throw new ValueException("is too long for a folder's name of " + FOLDER_BYTES_MAX
-                    + " bytes; shorten it, or set partition.fields.in.files=true");
+            throw ValueException.of(
+                    "is too long for a folder's name of {} bytes; shorten it, or set {partition.fields.in.files=true}",
+                    FOLDER_BYTES_MAX);
         }
         warn(
                 field,
@@ -171,9 +177,10 @@ public final class FolderValues {
         return text.getBytes(UTF_8).length;
     }
 
-    private void warn(String field, String problem) {
+    private void warn(String field, Object problem) {
         if (warned.add(field + problem)) {
-            LOG.warn("The folders' field '{}' {}", Printable.line(field), problem);
+            Problem.of(Code.CHANGED_VALUE, "The folders' field '", Term.column(Printable.line(field)), "' ", problem)
+                    .raise();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.Fields;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,7 +32,7 @@ public record PartitionFolders(
     }
 
     /** Returns the folders, each with a slash after it. */
-    String of(SinkRecord record) throws RecordException {
+    String of(SinkRecord record) throws BadRowException {
         StringBuilder folders = new StringBuilder();
         for (String field : fields) {
             String start = values.name(field) + "=";
@@ -46,12 +47,12 @@ public record PartitionFolders(
         return folders.toString();
     }
 
-    private static @Nullable SchemaAndValue find(SinkRecord record, String name) throws RecordException {
+    private static @Nullable SchemaAndValue find(SinkRecord record, String name) throws BadRowException {
         SchemaAndValue field = Fields.find(record.value(), name);
         if (field == null
                 && record.value() instanceof Struct struct
                 && struct.schema().field(name.split("\\.", 2)[0]) == null) {
-            throw new RecordException("the record has no field '" + name + "'; check partition.field.name");
+            throw BadRowException.of("the record has no field '{}'; check {partition.field.name}", name);
         }
         return field;
     }

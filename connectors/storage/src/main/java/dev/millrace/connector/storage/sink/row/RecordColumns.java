@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
@@ -31,7 +32,7 @@ public final class RecordColumns {
 
     /** Puts one part of a record into the row. */
     private interface Part {
-        void read(SinkRecord record, Row row) throws RecordException;
+        void read(SinkRecord record, Row row) throws BadRowException;
     }
 
     private final List<Part> parts = new ArrayList<>();
@@ -104,7 +105,7 @@ public final class RecordColumns {
         return columns;
     }
 
-    private void readNamed(List<String> names, @Nullable Object fields, Row row) throws RecordException {
+    private void readNamed(List<String> names, @Nullable Object fields, Row row) throws BadRowException {
         for (String name : names) {
             SchemaAndValue field = Fields.find(fields, name);
             if (!leftOut.contains(name)) {
@@ -138,19 +139,19 @@ public final class RecordColumns {
     }
 
     /** Reads the record's values. Fields that the columns lack are added to them. */
-    public void read(SinkRecord record, Columns columns, Row into) throws RecordException {
+    public void read(SinkRecord record, Columns columns, Row into) throws BadRowException {
         into.begin(columns);
         for (Part part : parts) {
             part.read(record, into);
             into.endPart();
         }
         if (columns.count() == 0) {
-            throw new RecordException(
+            throw new BadRowException(
                     "the record has no fields" + (leftOut.isEmpty() ? "" : " but those of its folders"));
         }
     }
 
-    private void readValue(SinkRecord record, Row row) throws RecordException {
+    private void readValue(SinkRecord record, Row row) throws BadRowException {
         Object value = record.value();
         if (!valueFields.isEmpty()) {
             readNamed(valueFields, value, row);
@@ -161,7 +162,7 @@ public final class RecordColumns {
         }
     }
 
-    private void readKey(SinkRecord record, Row row) throws RecordException {
+    private void readKey(SinkRecord record, Row row) throws BadRowException {
         Object key = record.key();
         if (Fields.areIn(key)) {
             readFields("key.", record.keySchema(), key, row);
@@ -171,7 +172,7 @@ public final class RecordColumns {
     }
 
     private void readFields(String prefix, @Nullable Schema schema, @Nullable Object fields, Row row)
-            throws RecordException {
+            throws BadRowException {
         if (fields instanceof Map<?, ?> map) {
             Schema keySchema = schema == null ? null : schema.keySchema();
             Schema valueSchema = schema == null ? null : schema.valueSchema();
@@ -191,7 +192,7 @@ public final class RecordColumns {
     }
 
     private void readField(String name, @Nullable Schema schema, @Nullable Object value, Row row)
-            throws RecordException {
+            throws BadRowException {
         if (leftOut.contains(name)) {
             return;
         }
@@ -206,16 +207,16 @@ public final class RecordColumns {
         }
     }
 
-    private static String name(@Nullable Schema schema, @Nullable Object key) throws RecordException {
+    private static String name(@Nullable Schema schema, @Nullable Object key) throws BadRowException {
         try {
             return key == null ? "null" : ValueText.COMPACT.of(schema, key);
         } catch (ValueException e) {
-            throw new RecordException("a key of a map " + e.reason());
+            throw new BadRowException("a key of a map " + e.reason());
         }
     }
 
     /** Returns the headers by name. One that is repeated becomes a list. */
-    private static @Nullable Map<String, @Nullable Object> headers(SinkRecord record) throws RecordException {
+    private static @Nullable Map<String, @Nullable Object> headers(SinkRecord record) throws BadRowException {
         if (record.headers().isEmpty()) {
             return null;
         }
@@ -225,7 +226,7 @@ public final class RecordColumns {
                 values.computeIfAbsent(header.key(), name -> new ArrayList<>())
                         .add(ConnectValues.toJava(header.schema(), header.value()));
             } catch (ValueException e) {
-                throw new RecordException(HEADER_PREFIX + header.key(), e);
+                throw new BadRowException(e.in(HEADER_PREFIX + header.key()));
             }
         }
         Map<String, @Nullable Object> headers = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import java.util.Arrays;
 import org.apache.kafka.connect.data.Schema;
@@ -25,7 +26,7 @@ public final class Row {
         part++;
     }
 
-    public void put(String column, @Nullable Schema schema, @Nullable Object value) throws RecordException {
+    public void put(String column, @Nullable Schema schema, @Nullable Object value) throws BadRowException {
         int index = columns.indexOf(part, column);
         if (index >= values.length) {
             values = Arrays.copyOf(values, 2 * index);
@@ -35,8 +36,8 @@ public final class Row {
             values[index] = value;
             schemas[index] = schema;
         } else if (value != null) {
-            throw new RecordException(
-                    column, new ValueException("has the same column as another field; rename one of them"));
+            throw new BadRowException(
+                    new ValueException("has the same column as another field; rename one of them").in(column));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.ValueText;
@@ -16,19 +17,19 @@ public final class SortKey {
 
     private SortKey() {}
 
-    public static void require(SinkRecord record) throws RecordException {
+    public static void require(SinkRecord record) throws BadRowException {
         if (record.key() == null) {
-            throw new RecordException("the record has no key, which the topics in table.topics need");
+            throw BadRowException.of("the record has no key, which the topics in {table.topics} need");
         }
     }
 
-    public static byte[] of(SinkRecord record) throws RecordException {
+    public static byte[] of(SinkRecord record) throws BadRowException {
         require(record);
         var text = new StringBuilder();
         try {
             append(record.keySchema(), record.key(), text);
         } catch (ValueException e) {
-            throw new RecordException("key", e);
+            throw new BadRowException(e.in("key"));
         }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }

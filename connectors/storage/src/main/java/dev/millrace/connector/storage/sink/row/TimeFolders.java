@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.sink.row;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.Fields;
@@ -22,7 +23,7 @@ public final class TimeFolders {
 
     /** Returns a record's time in milliseconds since the epoch. */
     public interface Source {
-        long of(SinkRecord record) throws RecordException;
+        long of(SinkRecord record) throws BadRowException;
     }
 
     private static final Pattern QUOTED_OR_YEAR = Pattern.compile("'[^']*'|Y");
@@ -51,9 +52,9 @@ public final class TimeFolders {
         this.source = source;
     }
 
-    public static long recordTime(SinkRecord record) throws RecordException {
+    public static long recordTime(SinkRecord record) throws BadRowException {
         if (record.timestamp() == null) {
-            throw new RecordException("the record has no timestamp, which the name of its file needs");
+            throw new BadRowException("the record has no timestamp, which the name of its file needs");
         }
         return record.timestamp();
     }
@@ -65,15 +66,15 @@ public final class TimeFolders {
             try {
                 Object time = field == null ? null : ConnectValues.toJava(field.schema(), field.value());
                 if (time == null) {
-                    throw new ValueException("is null or missing, but path.format needs its time");
+                    throw ValueException.of("is null or missing, but {path.format} needs its time");
                 }
                 return time instanceof Number
                         ? Numbers.toInt64(time)
                         : Times.toInstant(time, zone).toEpochMilli();
             } catch (ValueException e) {
-                throw new RecordException(name, e);
+                throw new BadRowException(e.in(name));
             } catch (ArithmeticException e) {
-                throw new RecordException(name, new ValueException("is beyond the range of timestamps"));
+                throw new BadRowException(new ValueException("is beyond the range of timestamps").in(name));
             }
         };
     }
@@ -87,7 +88,7 @@ public final class TimeFolders {
     }
 
     /** Returns the names of the folders, the highest first. */
-    List<String> of(SinkRecord record) throws RecordException {
+    List<String> of(SinkRecord record) throws BadRowException {
         long epochMs = source.of(record);
         ZonedDateTime time = Instant.ofEpochMilli(epochMs).atZone(zone);
         // Rounds on the zone's clocks, so that a day begins at their midnight also when they are changed.

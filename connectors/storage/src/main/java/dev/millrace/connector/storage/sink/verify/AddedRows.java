@@ -7,8 +7,8 @@ import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.WrittenFiles;
 import dev.millrace.connector.storage.sink.row.FileNameTemplate;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.verify.TargetRow.Effect;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class AddedRows implements Closeable {
     }
 
     /** Returns the memory that the row has taken. */
-    long add(SinkRecord record, Effect effect) throws IOException, RecordException {
+    long add(SinkRecord record, Effect effect) throws IOException, BadRowException {
         if (encoding == null) {
             encoding = new Encoding(topic.widestEncoder(), topic.columns());
         }
@@ -73,7 +73,7 @@ final class AddedRows implements Closeable {
         return rows.put(new LastRows.Entry(key, row, effect == Effect.DELETES ? 0 : layouts.size()));
     }
 
-    private int groupIndex(SinkRecord record) throws IOException, RecordException {
+    private int groupIndex(SinkRecord record) throws IOException, BadRowException {
         String common = template.group(record);
         Integer index = indexes.get(common);
         if (index == null) {

@@ -1,7 +1,7 @@
 package dev.millrace.connector.storage.sink.verify;
 
 import dev.millrace.connector.storage.sink.SinkConfig;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRepair;
@@ -59,7 +59,7 @@ final class FileRepair implements TargetRepair {
                 removals++;
             }
             limitMemory();
-        } catch (RecordException | ValueException e) {
+        } catch (BadRowException | ValueException e) {
             refuse(target.table(record) + ": " + e.getMessage());
         } catch (IOException e) {
             throw config.output().explain(e);

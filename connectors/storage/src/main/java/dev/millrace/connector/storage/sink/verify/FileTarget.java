@@ -4,7 +4,7 @@ import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.WrittenFiles;
 import dev.millrace.connector.storage.sink.row.FileNamePattern;
-import dev.millrace.connector.storage.sink.row.RecordException;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Cells;
 import dev.millrace.rows.connect.verify.SinkTarget;
@@ -72,7 +72,7 @@ public final class FileTarget implements SinkTarget {
     public @Nullable TargetRow expect(SinkRecord record) {
         try {
             return rowsOf(record).expect(record);
-        } catch (RecordException | ValueException e) {
+        } catch (BadRowException | ValueException e) {
             throw new DataException(e.getMessage(), e);
         } catch (IOException e) {
             throw unread(e);

@@ -7,10 +7,10 @@ import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.WrittenFiles;
 import dev.millrace.connector.storage.sink.row.FileNamePattern;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
-import dev.millrace.connector.storage.sink.row.RecordException;
 import dev.millrace.connector.storage.sink.row.SortKey;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.Cells;
 import dev.millrace.rows.connect.Fields;
@@ -19,6 +19,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.TargetRow;
 import dev.millrace.rows.connect.verify.TargetRow.Effect;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.connect.data.SchemaAndValue;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,7 @@ final class TopicRows {
     }
 
     @Nullable
-    TargetRow expect(SinkRecord record) throws IOException, RecordException, ValueException {
+    TargetRow expect(SinkRecord record) throws IOException, BadRowException, ValueException {
         if (TableDescription.isAllOf(record) || (!isTable && !config.writes(record))) {
             return null;
         }
@@ -138,8 +138,9 @@ final class TopicRows {
             key = new TableKey(
                     first, columns, columnsOfFirstFile(), config.recordColumns().areNamed());
             if (key.names().isEmpty()) {
-                throw new ConnectException(locate(pattern.glob())
-                        + " can't be compared, as its columns lack the key; add key to format.output.fields");
+                throw Code.MISSING_KEY.error(
+                        "{} can't be compared, as its columns lack the key; add key to {format.output.fields}",
+                        locate(pattern.glob()));
             }
         }
         keys = key == null ? KeyedCells.keyColumns(first, columns) : key.names();
@@ -157,7 +158,7 @@ final class TopicRows {
         }
     }
 
-    private Cells keyCells(SinkRecord record, TableKey ofTable) throws RecordException, ValueException {
+    private Cells keyCells(SinkRecord record, TableKey ofTable) throws BadRowException, ValueException {
         Cells cells = decoder.cells(keyEncoder.encode(record, ofTable.columns()), keyEncoder.layout());
         // CSV begins a line of nulls with empty text. The key's row is no such line if it has other values.
         String first = ofTable.names().get(0);
@@ -211,7 +212,7 @@ final class TopicRows {
     }
 
     /** Returns an encoder whose layout holds all expected rows. */
-    RowEncoder widestEncoder() throws RecordException {
+    RowEncoder widestEncoder() throws BadRowException {
         boolean keepsColumns = isTable || samples.size() > 1;
         RowEncoder widest = format.newEncoder(keepsColumns);
         if (keepsColumns) {

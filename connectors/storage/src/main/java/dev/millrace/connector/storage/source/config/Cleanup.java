@@ -40,8 +40,7 @@ public record Cleanup(
                 : finished == null ? CleanupPolicy.NONE : CleanupPolicy.MOVE;
         boolean moves = policy == CleanupPolicy.MOVE || policy == CleanupPolicy.MOVEBYDATE;
         if (moves && finished == null) {
-            throw new SettingException(
-                    FileSettings.FINISHED_PATH, "needed with " + FileSettings.CLEANUP_POLICY + "=" + policy);
+            throw SettingException.of(FileSettings.FINISHED_PATH, "needed with {cleanup.policy={}}", policy);
         }
         return new Cleanup(policy, moves ? finished : null, folder(settings, stores, FileSettings.ERROR_PATH));
     }

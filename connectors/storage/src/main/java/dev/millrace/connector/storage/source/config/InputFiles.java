@@ -8,6 +8,8 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -25,16 +27,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the files of {@code input.path}. All paths are absolute and normalized, because they identify files in stored
  * offsets. An unavailable store causes an {@link UncheckedIOException}.
  */
 public final class InputFiles {
-
-    private static final Logger LOG = LoggerFactory.getLogger(InputFiles.class);
 
     /** These never have rows to read, so leaving them out needs no warning. */
     private static final Set<String> WORK_FOLDERS = Set.of("_temporary", "_delta_log", "_spark_metadata");
@@ -63,16 +61,15 @@ public final class InputFiles {
         for (String entry : entries) {
             if (folders.stream()
                     .anyMatch(folder -> folder.isRemote() != path(entry).isRemote())) {
-                throw new SettingException(
+                throw SettingException.of(
                         FileSettings.INPUT_PATH,
-                        "files are not moved between a disk and a bucket; choose another " + FileSettings.FINISHED_PATH
-                                + " or " + FileSettings.ERROR_PATH);
+                        "files are not moved between a disk and a bucket; choose another {finished.path} or {error.path}");
             }
             if (folders.stream().anyMatch(path(entry)::startsWith)) {
-                throw new SettingException(
+                throw SettingException.of(
                         FileSettings.INPUT_PATH,
-                        path(entry) + " is in a folder that files are moved to; choose another "
-                                + FileSettings.FINISHED_PATH + " or " + FileSettings.ERROR_PATH);
+                        "{} is in a folder that files are moved to; choose another {finished.path} or {error.path}",
+                        path(entry));
             }
         }
     }
@@ -202,10 +199,9 @@ public final class InputFiles {
         }
         if (namesLeftOut.add(folder.name())
                 && entries.stream().noneMatch(other -> path(other).startsWith(folder))) {
-            LOG.warn(
-                    "The files in {} are left out, as its name begins with _; to read them, add it to {}",
-                    folder,
-                    FileSettings.INPUT_PATH);
+            Code.LEFT_OUT.warn(
+                    "The files in {} are left out, as its name begins with _; to read them, add it to {input.path}",
+                    folder);
         }
         return true;
     }
@@ -245,11 +241,14 @@ public final class InputFiles {
         }
     }
 
-    private String nothingIn(String entry) {
+    private Object nothingIn(String entry) {
         Location path = path(entry);
         if (isFolder(path)) {
-            return "no file in " + path + " has a name that input.file.pattern=" + nameInFolder
-                    + " matches; name the files, or change that setting; files of another format need their own source (type, or --from-type)";
+            return Text.format(
+                    "no file in {} has a name that {input.file.pattern={}} matches; name the files, or change that setting;"
+                            + " files of another format need their own source (type, or --from-type)",
+                    path,
+                    nameInFolder);
         }
         if (Glob.isGlob(entry)) {
             return "no file matches " + path + "; check the pattern";
@@ -291,7 +290,6 @@ public final class InputFiles {
         return e instanceof UnavailableException
                 ? new UncheckedIOException(e)
                 : new SettingException(
-                        FileSettings.INPUT_PATH,
-                        e instanceof StoreException ? e.toString() : "can't list " + path + ": " + e);
+                        FileSettings.INPUT_PATH, e instanceof StoreException ? e : "can't list " + path + ": " + e);
     }
 }

@@ -54,7 +54,7 @@ public final class SourceConfig {
                     "a file that is followed, restarted, moved, flagged or described in headers needs one task; set it to false");
         }
         if (malformedRows == MalformedRows.DEAD_LETTER && malformedRowsTopic().isBlank()) {
-            throw new SettingException(FileSettings.MALFORMED_ROWS_TOPIC, "needed with malformed.rows=dead-letter");
+            throw SettingException.of(FileSettings.MALFORMED_ROWS_TOPIC, "needed with {malformed.rows=dead-letter}");
         }
     }
 
@@ -193,8 +193,7 @@ public final class SourceConfig {
         }
         TimestampMode mode = TimestampMode.valueOf(name.toUpperCase(Locale.ROOT));
         if (mode == TimestampMode.FIELD && field == null) {
-            throw new SettingException(
-                    FileSettings.TIMESTAMP_FIELD, "needed with " + FileSettings.TIMESTAMP_MODE + "=FIELD");
+            throw SettingException.of(FileSettings.TIMESTAMP_FIELD, "needed with {timestamp.mode=FIELD}");
         }
         return mode;
     }

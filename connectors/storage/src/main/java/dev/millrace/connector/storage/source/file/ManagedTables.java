@@ -3,6 +3,8 @@ package dev.millrace.connector.storage.source.file;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,9 +78,11 @@ public final class ManagedTables {
                 if (!file.startsWith(log)
                         && (file.name().endsWith(".parquet") || log.name().equals(SPARK_LOG))) {
                     throw new StoreException(
-                            log.parent() + " is " + KINDS.get(log.name())
-                                    + ", whose files may hold deleted, old or uncommitted rows; export its rows to plain"
-                                    + " files, or set " + setting + "=" + log.name() + " to read all files",
+                            Code.INVALID_SETTING.of(
+                                    "{} is {}, whose files may hold deleted, old or uncommitted rows; export its rows to plain files, or set {} to read all files",
+                                    log.parent(),
+                                    KINDS.get(log.name()),
+                                    Term.setting(setting, log.name())),
                             null);
                 }
             }

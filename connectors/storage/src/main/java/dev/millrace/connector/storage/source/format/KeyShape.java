@@ -1,5 +1,6 @@
 package dev.millrace.connector.storage.source.format;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Field;
@@ -42,8 +43,13 @@ public record KeyShape(List<String> fields, Function<List<Field>, @Nullable Sche
             for (Field field : all) {
                 Schema inKey = given.field(field.name()).schema();
                 if (inKey.type() != field.schema().type()) {
-                    throw new IllegalArgumentException("key.schema: field '" + field.name() + "' is of type "
-                            + inKey.type() + ", and of type " + field.schema().type() + " in the value");
+                    throw Code.INVALID_SETTING
+                            .of(
+                                    "{key.schema}: field '{}' is of type {}, and of type {} in the value",
+                                    field.name(),
+                                    inKey.type(),
+                                    field.schema().type())
+                            .inside(IllegalArgumentException::new);
                 }
             }
             return given;

@@ -5,6 +5,8 @@ import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Times;
 import java.time.ZoneOffset;
@@ -43,8 +45,11 @@ public final class RecordShape {
         this.timestampField = timestampField == null ? null : field(timestampField, "timestamp.field");
         if (this.timestampField != null
                 && !RECORD_TIMES.contains(ConnectTypes.valueType(this.timestampField.schema()))) {
-            throw new IllegalArgumentException("timestamp.field '" + timestampField
-                    + "' must be of type timestamp, or int64 with milliseconds since the epoch");
+            throw Code.INVALID_SETTING
+                    .of(
+                            "{timestamp.field} '{}' must be of type timestamp, or int64 with milliseconds since the epoch",
+                            timestampField)
+                    .inside(IllegalArgumentException::new);
         }
     }
 
@@ -121,8 +126,13 @@ public final class RecordShape {
         List<String> names = valueSchema.fields().stream().map(Field::name).toList();
         int index = ColumnNames.indexOf(names, name);
         if (index < 0) {
-            throw new IllegalArgumentException(
-                    setting + ": there is no field '" + name + "'; the fields are: " + String.join(", ", names));
+            throw Code.INVALID_SETTING
+                    .of(
+                            "{}: there is no field '{}'; the fields are: {}",
+                            Term.setting(setting),
+                            name,
+                            String.join(", ", names))
+                    .inside(IllegalArgumentException::new);
         }
         return valueSchema.fields().get(index);
     }

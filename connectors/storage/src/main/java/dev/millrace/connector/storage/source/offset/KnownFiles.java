@@ -2,6 +2,8 @@ package dev.millrace.connector.storage.source.offset;
 
 import dev.millrace.connector.storage.source.config.FileRanges;
 import dev.millrace.connector.storage.store.Location;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
@@ -123,9 +124,13 @@ public final class KnownFiles {
     /** With other ranges, a position would leave out some rows and repeat others. */
     private void requireSameRanges(KnownFile file, int readers) {
         if (readers != ranges.taskCount()) {
-            throw new ConnectException(file.path() + " was begun by " + readers + (readers == 1 ? " task" : " tasks")
-                    + ", and can't be continued by " + ranges.taskCount()
-                    + ": restore the parallelism, or reset the connector's offsets (in a run or copy, with --fresh)");
+            throw Code.STALE_OFFSETS.error(
+                    "{} was begun by {}{}, and can't be continued by {}: restore {}, or {start-again}",
+                    file.path(),
+                    readers,
+                    readers == 1 ? " task" : " tasks",
+                    ranges.taskCount(),
+                    Term.of(Term.Kind.KEY, "the parallelism", "parallelism"));
         }
     }
 
@@ -133,8 +138,9 @@ public final class KnownFiles {
         try {
             return KnownFile.ofOffset(name, path, offset, locations);
         } catch (IllegalArgumentException e) {
-            throw new ConnectException(
-                    name + ": " + e.getMessage() + "; reset the connector's offsets to read it from its beginning", e);
+            throw Code.STALE_OFFSETS
+                    .of("{}: {}; {start-again} to read it from its beginning", name, e.getMessage())
+                    .toException(e);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.connector.storage.store.PartitionStore;
 import dev.millrace.connector.storage.store.StoreException;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -90,10 +91,12 @@ public record LocalOutput(Path output, FileOpener opener) implements OutputStore
                     "no room on the disk of " + output + ": writing goes on when there is some", failure);
         }
         if (failure instanceof AccessDeniedException denied) {
-            return new ConnectException(
-                    "user " + System.getProperty("user.name") + " may not write to " + denied.getFile()
-                            + ": grant it the right, or change output.path",
-                    failure);
+            return Code.ACCESS_DENIED
+                    .of(
+                            "user {} may not write to {}: grant it the right, or change {output.path}",
+                            System.getProperty("user.name"),
+                            denied.getFile())
+                    .toException(failure);
         }
         return new ConnectException("can't write to " + output + ": " + failure, failure);
     }

@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.store.FencedException;
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.PartitionStore;
 import dev.millrace.connector.storage.store.StagedFile;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -84,7 +85,8 @@ final class LocalPartition implements PartitionStore {
     @Override
     public StagedFile stage(String target) {
         if (!output.resolve(target).normalize().startsWith(output)) {
-            throw new ConnectException(output.resolve(target) + " is not in " + output + "; see file.name.template");
+            throw Code.INVALID_SETTING.error(
+                    "{} is not in {}; see {file.name.template}", output.resolve(target), output);
         }
         String suffix = UUID.randomUUID().toString().substring(0, 8) + TEMPORARY_SUFFIX;
         Path temporary = Path.of(target).resolveSibling(temporaryPrefix + suffix);

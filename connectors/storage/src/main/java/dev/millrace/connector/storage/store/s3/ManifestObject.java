@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.storage.store.Manifest;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -14,15 +15,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /** Reads and writes the object with a manifest. A write succeeds only over the version that was last read or written. */
 final class ManifestObject {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ManifestObject.class);
 
     private static final String WRONG_ETAG = '"' + "0".repeat(32) + '"';
     private static final String UPLOAD = "upload.";
@@ -110,11 +107,10 @@ final class ManifestObject {
             // MinIO drops the connection after its refusal, without saying so.
             String written = S3Objects.put(object, contents, request -> request.ifMatch(WRONG_ETAG)
                     .overrideConfiguration(http -> http.putHeader("Connection", "close")));
-            LOG.warn(
+            Code.INVALID_SETTING.warn(
                     "The store of s3://{} ignores If-Match, so a task that has lost its partition can write records a second"
-                            + " time; use another store, or accept this with {}=false",
-                    object.bucket,
-                    S3Settings.CONDITIONAL_WRITES);
+                            + " time; use another store, or accept this with {enable.conditional.writes=false}",
+                    object.bucket);
             return Optional.of(written);
         } catch (UnavailableException e) {
             if (S3Failures.isFailedCondition(e)) {

@@ -4,6 +4,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
@@ -34,7 +35,8 @@ final class S3Failures {
             return new StoreException(subject + ": the bucket does not exist; create it, or correct its name", failure);
         }
         if (WRONG_KEY_CODES.contains(code)) {
-            return new StoreException(answer + "; check the access key and its secret", failure);
+            return new StoreException(
+                    Code.ACCESS_DENIED.of("{}; check the access key and its secret", answer), failure);
         }
         if (code.equals("InvalidObjectState")) {
             return new StoreException(answer + "; the object is archived: restore it, or leave it out", failure);
@@ -44,13 +46,17 @@ final class S3Failures {
         }
         return switch (status) {
             case 404 -> new NoSuchFileException(subject.toString());
-            case 401, 403 -> new StoreException(answer + "; check the credentials and their rights", failure);
+            case 401, 403 ->
+                new StoreException(
+                        Code.ACCESS_DENIED.of("{}; check the credentials and their rights", answer), failure);
             case 301, 307 ->
-                new StoreException(answer + "; set " + S3Settings.REGION + " to the bucket's region", failure);
+                new StoreException(
+                        Code.INVALID_SETTING.of("{}; set {s3.region} to the bucket's region", answer), failure);
             case 501 ->
                 new StoreException(
-                        explained + "; check the s3.* settings, or for a store without If-Match set "
-                                + S3Settings.CONDITIONAL_WRITES + "=false",
+                        Code.INVALID_SETTING.of(
+                                "{}; check the s3.* settings, or for a store without If-Match set {enable.conditional.writes=false}",
+                                explained),
                         failure);
             // After a conflict, the repeated call reads the object again.
             case 408, 409, 412, 429 -> new UnavailableException(answer, failure);
@@ -58,7 +64,8 @@ final class S3Failures {
                 status >= 500 || status == 200 || TRANSIENT_CODES.contains(code)
                         ? new UnavailableException(answer, failure)
                         : new StoreException(
-                                explained + "; check " + S3Settings.URL + " and the s3.* settings", failure);
+                                Code.INVALID_SETTING.of("{}; check {store.url} and the s3.* settings", explained),
+                                failure);
         };
     }
 
@@ -80,9 +87,10 @@ final class S3Failures {
     static IOException ofClient(Location subject, Exception failure, boolean hasWorked) {
         if (!hasWorked && String.valueOf(failure.getMessage()).startsWith("Unable to load credentials")) {
             return new StoreException(
-                    subject
-                            + ": no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the settings "
-                            + S3Settings.KEY_ID + " and " + S3Settings.SECRET_KEY,
+                    Code.ACCESS_DENIED.of(
+                            "{}: no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the settings"
+                                    + " {aws.access.key.id} and {aws.secret.access.key}",
+                            subject),
                     null);
         }
         Throwable cause = failure;
@@ -90,8 +98,10 @@ final class S3Failures {
             cause = cause.getCause();
         }
         return new UnavailableException(
-                subject + " can't be reached (" + Printable.line(String.valueOf(cause.getMessage()))
-                        + "); check the network and " + S3Settings.URL,
+                Code.UNREACHABLE.of(
+                        "{} can't be reached ({}); check the network and {store.url}",
+                        subject,
+                        Printable.line(String.valueOf(cause.getMessage()))),
                 failure);
     }
 }

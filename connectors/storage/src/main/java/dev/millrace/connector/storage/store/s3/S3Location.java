@@ -6,6 +6,7 @@ import dev.millrace.connector.storage.store.FileId;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.OutputStore;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
@@ -56,9 +57,9 @@ public final class S3Location implements Location {
     public static Location parse(S3Connection s3, String url) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(
-                    "expected a path, or s3://BUCKET/PATH; the address of a compatible store goes to "
-                            + S3Settings.URL);
+            throw Code.INVALID_SETTING
+                    .of("expected a path, or s3://BUCKET/PATH; the address of a compatible store goes to {store.url}")
+                    .inside(IllegalArgumentException::new);
         }
         return new S3Location(s3, parts.group(1), Objects.requireNonNullElse(parts.group(2), ""), null);
     }

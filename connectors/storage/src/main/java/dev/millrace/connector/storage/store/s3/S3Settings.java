@@ -38,12 +38,12 @@ public final class S3Settings {
             throw new SettingException(URL, "expected an address without a login, such as http://localhost:9000");
         }
         if ((text(KEY_ID) == null) != secretKey().isEmpty()) {
-            throw new SettingException(
+            throw SettingException.of(
                     secretKey().isEmpty() ? SECRET_KEY : KEY_ID,
-                    "is missing: set both " + KEY_ID + " and " + SECRET_KEY + ", or neither");
+                    "is missing: set both {aws.access.key.id} and {aws.secret.access.key}, or neither");
         }
         if (text(KMS_KEY) != null && !String.valueOf(text(ENCRYPTION)).startsWith("aws:kms")) {
-            throw new SettingException(KMS_KEY, "needs " + ENCRYPTION + "=aws:kms");
+            throw SettingException.of(KMS_KEY, "needs {s3.ssea.name=aws:kms}");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.sink.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ValueText;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -29,7 +30,7 @@ class FileNameTemplateTest {
         "city={{field:name=missing}}/{{partition}}-{{start_offset}}, city=__HIVE_DEFAULT_PARTITION__/3-42",
         "{{field:name=missing}}/{{partition}}-{{start_offset}}, null/3-42"
     })
-    void replaces_variables(String template, String name) throws RecordException {
+    void replaces_variables(String template, String name) throws BadRowException {
         assertThat(template(template).name(record(Map.of("address", Map.of("city", "Köln")))))
                 .isEqualTo(name);
     }
@@ -54,7 +55,7 @@ class FileNameTemplateTest {
     }
 
     @Test
-    void names_a_replayed_record_by_its_first_position() throws RecordException {
+    void names_a_replayed_record_by_its_first_position() throws BadRowException {
         var replayed = new SinkRecord(
                 "orders",
                 3,
@@ -75,14 +76,14 @@ class FileNameTemplateTest {
     }
 
     @Test
-    void groups_records_by_everything_but_the_offset() throws RecordException {
+    void groups_records_by_everything_but_the_offset() throws BadRowException {
         FileNameTemplate template = template("{{field:name=a}}-{{partition}}-{{start_offset}}");
         assertThat(template.group(record(Map.of("a", 1)))).isEqualTo("1-3-");
         assertThat(template.dependsOnRecord()).isTrue();
     }
 
     @Property(seed = "1", tries = 2000)
-    void stays_in_the_folder_whatever_the_text(@ForAll String text) throws RecordException {
+    void stays_in_the_folder_whatever_the_text(@ForAll String text) throws BadRowException {
         Path folder = Path.of("/out");
         String name = template("{{field:name=a}}/{{field:name=a}}{{partition}}-{{start_offset}}")
                 .name(record(Map.of("a", text)));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.local.LocalFile;
+import dev.millrace.connector.support.BadRowException;
 import dev.millrace.rows.connect.ValueText;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -56,7 +57,7 @@ class FolderValuesTest {
         }
     }
 
-    private static String folder(FolderValues values, String field, Object value) throws RecordException {
+    private static String folder(FolderValues values, String field, Object value) throws BadRowException {
         String folders = new PartitionFolders(List.of(field), values, null).of(record(field, value));
         return folders.substring(0, folders.length() - 1);
     }
@@ -82,7 +83,7 @@ class FolderValuesTest {
     }
 
     @Property(seed = "1", tries = 500)
-    void spark_and_our_source_read_the_text_of_our_folder(@ForAll("texts") String text) throws RecordException {
+    void spark_and_our_source_read_the_text_of_our_folder(@ForAll("texts") String text) throws BadRowException {
         String folder = folder(values, "c", text);
 
         assertThat(Spark.read(folder)).isEqualTo(text);
@@ -97,7 +98,7 @@ class FolderValuesTest {
     }
 
     @Property(seed = "1", tries = 100)
-    void a_long_text_is_cut_between_two_characters(@ForAll("texts") String piece) throws RecordException {
+    void a_long_text_is_cut_between_two_characters(@ForAll("texts") String piece) throws BadRowException {
         String text = piece.repeat(254);
         String folder = folder(values, "c", text);
 
@@ -130,13 +131,13 @@ class FolderValuesTest {
     }
 
     @Test
-    void empty_text_has_the_folder_of_spark_if_the_setting_says_so() throws RecordException {
+    void empty_text_has_the_folder_of_spark_if_the_setting_says_so() throws BadRowException {
         assertThat(folder(new FolderValues(ValueText.COMPACT, true, List.of(), true), "c", ""))
                 .isEqualTo("c=" + Spark.write(""));
     }
 
     @Test
-    void a_cut_value_is_a_warning_and_a_bad_record_where_the_files_lack_it() throws RecordException {
+    void a_cut_value_is_a_warning_and_a_bad_record_where_the_files_lack_it() throws BadRowException {
         var onlyInFolders = new FolderValues(ValueText.COMPACT, true, List.of("c"), false);
         try (var warnings = new LoggedWarnings(FolderValues.class)) {
             assertThat(folder(onlyInFolders, "c", "x".repeat(253))).endsWith("x");
@@ -149,7 +150,7 @@ class FolderValuesTest {
     }
 
     @Test
-    void a_store_without_unicode_gets_the_bytes_escaped_with_a_warning() throws RecordException {
+    void a_store_without_unicode_gets_the_bytes_escaped_with_a_warning() throws BadRowException {
         try (var warnings = new LoggedWarnings(FolderValues.class)) {
             assertThat(folder(new FolderValues(ValueText.COMPACT, false, List.of(), false), "c", "Köln"))
                     .isEqualTo("c=K%C3%B6ln");
@@ -158,14 +159,14 @@ class FolderValuesTest {
     }
 
     @Test
-    void a_name_is_ascii_unless_only_the_folder_has_it() throws RecordException {
+    void a_name_is_ascii_unless_only_the_folder_has_it() throws BadRowException {
         assertThat(folder(values, "año", 1)).isEqualTo("a%C3%B1o=1");
         assertThat(folder(new FolderValues(ValueText.COMPACT, true, List.of("año"), false), "año", 1))
                 .isEqualTo("año=1");
     }
 
     @Test
-    void warns_of_a_folder_by_time_that_hides_a_field_with_another_value() throws RecordException {
+    void warns_of_a_folder_by_time_that_hides_a_field_with_another_value() throws BadRowException {
         var folders =
                 new PartitionFolders(List.of(), values, new TimeFolders("'month'=MM", ZoneOffset.UTC, -1, any -> 0));
         try (var warnings = new LoggedWarnings(FolderValues.class)) {
