@@ -139,12 +139,4 @@ public record WorkerProgress(
     private boolean hasSourceTask(String connector) {
         return sources.stream().anyMatch(task -> task.id().connector().equals(connector));
     }
-
-    /** Returns whether any connector or task has failed. */
-    public boolean hasFailures() {
-        return connectors.stream().anyMatch(connector -> connector.state() == RunState.FAILED)
-                || sources.stream().anyMatch(task -> task.state() == RunState.FAILED)
-                || sinks.stream().anyMatch(task -> task.state() == RunState.FAILED)
-                || jobs.stream().anyMatch(task -> task.state() == RunState.FAILED);
-    }
 }

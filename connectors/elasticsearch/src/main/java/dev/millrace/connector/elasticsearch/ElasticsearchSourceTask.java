@@ -5,12 +5,13 @@ import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
 import dev.millrace.connector.elasticsearch.source.IndexLookup;
 import dev.millrace.connector.elasticsearch.source.Page;
-import dev.millrace.connector.elasticsearch.source.ReadingThread;
 import dev.millrace.connector.elasticsearch.source.ShardReader;
+import dev.millrace.connector.elasticsearch.source.ShardScheduler;
 import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.Warnings;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
@@ -20,7 +21,6 @@ import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.TransactionContext;
@@ -40,11 +40,8 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
     /** Workers stop and pause a task between two polls. */
     private static final long POLL_MS = 500;
 
-    /** The state between start and stop. */
-    private record Running(
-            Rest rest, ReadingThread reading, @Nullable TransactionContext transactions) {}
-
-    private volatile @Nullable Running running;
+    private final ReadAhead<Page> pages = new ReadAhead<>(1);
+    private @Nullable Rest client;
     private volatile List<String> topics = List.of();
 
     @Override
@@ -63,11 +60,11 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
         List<ShardReader> readers = shards.stream()
                 .map(shard -> reader(shard, config, rest, warnings))
                 .toList();
-        ReadingThread reading = new ReadingThread(
-                config.connector() + "-read", readers, config.connection().retries(), warnings, contact());
-        running = new Running(rest, reading, context.transactionContext());
+        client = rest;
         topics = compares ? shards.stream().map(config::topic).distinct().toList() : List.of();
-        reading.start();
+        pages.start(
+                config.connector() + "-read",
+                new ShardScheduler(pages, readers, config.connection().retries(), warnings, contact()));
     }
 
     /** The connector's list may be a minute old, and a mirror would delete the documents of a shard that it lacks. */
@@ -84,7 +81,7 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
 
     @Override
     public boolean isCaughtUp() {
-        return running != null && running.reading().isCaughtUp();
+        return pages.isCaughtUp();
     }
 
     @Override
@@ -124,12 +121,12 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
 
     @Override
     public List<SourceEvent> read() throws InterruptedException {
-        Running task = Objects.requireNonNull(running, "the task is not started");
-        Page page = task.reading().poll(POLL_MS);
+
+        Page page = pages.poll(POLL_MS);
         if (page == null) {
-            return task.reading().isCaughtUp() ? List.of() : List.of(new SourceEvent.Rows(List.of()));
+            return pages.isCaughtUp() ? List.of() : List.of(new SourceEvent.Rows(List.of()));
         }
-        TransactionContext transactions = task.transactions();
+        TransactionContext transactions = context.transactionContext();
         if (transactions != null && page.endsTransaction()) {
             transactions.commitTransaction(page.records().get(page.records().size() - 1));
         }
@@ -138,11 +135,10 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
 
     @Override
     public void stop() {
-        Running task = running;
-        if (task == null) {
-            return;
+        pages.close();
+        pages.awaitEnd();
+        if (client != null) {
+            client.closeOrWarn();
         }
-        task.reading().close();
-        task.rest().closeOrWarn();
     }
 }

@@ -1,7 +1,6 @@
 package dev.millrace.connector.social;
 
 import dev.millrace.connector.social.source.FeedReader;
-import dev.millrace.connector.social.source.RecordBuffer;
 import dev.millrace.connector.social.source.RecordWriter;
 import dev.millrace.connector.social.source.SocialSourceConfig;
 import dev.millrace.connector.social.source.SystemTime;
@@ -9,13 +8,14 @@ import dev.millrace.connector.social.source.feed.Backoff;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Time;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,13 +26,11 @@ public final class SocialSourceTask extends TableSourceTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocialSourceTask.class);
     private static final long POLL_MS = 100;
-    private static final long STOP_MS = 2_000;
-
-    private record Running(Thread reader, RecordBuffer buffer) {}
+    private static final int BATCH_RECORDS_MAX = 1_000;
 
     private final Time time;
     private final DoubleSupplier random;
-    private volatile @Nullable Running running;
+    private volatile @Nullable ReadAhead<SourceRecord> posts;
 
     public SocialSourceTask() {
         this(new SystemTime(), Math::random);
@@ -53,7 +51,7 @@ public final class SocialSourceTask extends TableSourceTask {
         var config = new SocialSourceConfig(settings);
         Feed feed = config.newFeed(time);
         Map<String, Object> offset = context.offsetStorageReader().offset(feed.partition());
-        var buffer = new RecordBuffer(config.bufferBytesMax());
+        var buffer = new ReadAhead<SourceRecord>(config.bufferBytesMax());
         var reader = new FeedReader(
                 config,
                 feed,
@@ -62,22 +60,8 @@ public final class SocialSourceTask extends TableSourceTask {
                 new Backoff(random),
                 time,
                 contact());
-        var thread = new Thread(() -> read(reader), config.connectorName() + "-feed");
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((ended, error) -> buffer.fail(
-                error instanceof ConnectException known
-                        ? known
-                        : new ConnectException("reading " + config.url() + " failed", error)));
-        running = new Running(thread, buffer);
-        thread.start();
-    }
-
-    private static void read(FeedReader reader) {
-        try {
-            reader.run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // The task is stopping.
-        }
+        posts = buffer;
+        buffer.start(config.connectorName() + "-feed", reader::run);
     }
 
     /** A feed has no end, so a finite pipeline must not take a quiet moment for one. */
@@ -88,28 +72,25 @@ public final class SocialSourceTask extends TableSourceTask {
 
     @Override
     public List<SourceEvent> read() throws InterruptedException {
-        List<SourceRecord> records = Objects.requireNonNull(running, "the task is not started")
-                .buffer()
-                .take(POLL_MS);
+        ReadAhead<SourceRecord> buffer = Objects.requireNonNull(posts, "the task is not started");
+        List<SourceRecord> records = new ArrayList<>();
+        SourceRecord next = buffer.poll(POLL_MS);
+        while (next != null) {
+            records.add(next);
+            next = buffer.isEmpty() || records.size() == BATCH_RECORDS_MAX ? null : buffer.poll(0);
+        }
         return SourceEvent.ofRows(records);
     }
 
     /** Waits for the connection's end, because X refuses a second connection of the same app. */
     @Override
     public void stop() {
-        Running task = running;
-        if (task == null) {
-            return;
-        }
-        task.buffer().close();
-        task.reader().interrupt();
-        try {
-            task.reader().join(STOP_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (task.reader().isAlive()) {
-            LOG.warn("Reader has not stopped yet: thread={}", task.reader().getName());
+        ReadAhead<SourceRecord> buffer = posts;
+        if (buffer != null) {
+            buffer.close();
+            if (!buffer.awaitEnd()) {
+                LOG.warn("The feed's reader has not stopped yet");
+            }
         }
     }
 }

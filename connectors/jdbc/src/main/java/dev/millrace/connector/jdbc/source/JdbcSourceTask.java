@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
@@ -11,7 +12,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,12 +34,11 @@ public final class JdbcSourceTask extends TableSourceTask {
     /** A log that is quiet may stay so all night. */
     private static final long QUIET_LOG_POLL_MS = 500;
 
-    private static final long STOP_MS = 2_000;
+    private static final int BATCHES_MAX = 2;
 
-    private final BatchQueue queue = new BatchQueue();
+    private final ReadAhead<List<SourceEvent>> queue = new ReadAhead<>(BATCHES_MAX);
     private final MirrorStatus status = new MirrorStatus();
     private volatile @Nullable LogMirror mirror;
-    private volatile @Nullable Thread reader;
     private volatile @Nullable Session session;
     private volatile Supplier<List<String>> topics = List::of;
     private volatile boolean needsAllTopics;
@@ -64,7 +63,7 @@ public final class JdbcSourceTask extends TableSourceTask {
                     "a mirror reads all rows once for each comparison: set mode=auto and poll.interval.ms=-1, without a cursor");
         }
         needsAllTopics = config.mode == SourceConfig.Mode.AUTO;
-        reader = startThread(config.name() + "-read", () -> readTables(config));
+        queue.start(config.name() + "-read", () -> readTables(config));
     }
 
     @Override
@@ -92,15 +91,7 @@ public final class JdbcSourceTask extends TableSourceTask {
         return status.at(System.currentTimeMillis());
     }
 
-    private Thread startThread(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((failed, cause) -> queue.fail(cause));
-        thread.start();
-        return thread;
-    }
-
-    private void readTables(SourceConfig config) {
+    private void readTables(SourceConfig config) throws InterruptedException {
         InstantSource clock = InstantSource.system();
 
         try (HeapShare heap = new HeapShare(queue::isClosed, queue::awaitWorker);
@@ -129,8 +120,6 @@ public final class JdbcSourceTask extends TableSourceTask {
                 pauseMs = scheduler.step();
                 queue.caughtUp(scheduler.isCaughtUp());
             }
-        } catch (InterruptedException | CancellationException e) {
-            LOG.debug("Reading has stopped with the task");
         }
     }
 
@@ -145,23 +134,20 @@ public final class JdbcSourceTask extends TableSourceTask {
     @Override
     public void stop() {
         queue.close();
-        Thread thread = reader;
-        if (thread == null) {
-            return;
+        if (session != null) {
+            cancelAside(session::cancel);
         }
-        thread.interrupt();
-        Session open = session;
-        if (open != null) {
-            startThread(thread.getName() + "-cancel", open::cancel);
+        if (mirror != null) {
+            cancelAside(mirror::cancel);
         }
-        LogMirror following = mirror;
-        if (following != null) {
-            startThread(thread.getName() + "-cancel", following::cancel);
-        }
-        try {
-            thread.join(STOP_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        queue.awaitEnd();
+    }
+
+    /** A cancellation may wait for a database that does not answer. */
+    private static void cancelAside(Runnable cancel) {
+        Thread thread = new Thread(cancel, Thread.currentThread().getName() + "-cancel");
+        thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((failed, cause) -> LOG.debug("The reading is not cancelled", cause));
+        thread.start();
     }
 }

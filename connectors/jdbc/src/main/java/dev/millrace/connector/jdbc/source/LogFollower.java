@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.log.NoLogException;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import java.sql.SQLException;
@@ -50,7 +51,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     private static final long INEXACT_MS = 1_000;
 
     /** The way to the worker. */
-    record Outlet(BatchQueue queue, OffsetStorageReader offsets, MirrorStatus status) {}
+    record Outlet(ReadAhead<List<SourceEvent>> queue, OffsetStorageReader offsets, MirrorStatus status) {}
 
     private final SourceConfig config;
     private final Relations relations;

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import java.sql.SQLException;
@@ -29,12 +30,13 @@ final class LogMirror {
     private static final long RETRY_MS = 1_000;
 
     private final SourceConfig config;
-    private final BatchQueue queue;
+    private final ReadAhead<List<SourceEvent>> queue;
     private final OffsetStorageReader offsets;
     private final InstantSource clock;
     private volatile @Nullable ChangeLog running;
 
-    LogMirror(SourceConfig config, BatchQueue queue, OffsetStorageReader offsets, InstantSource clock) {
+    LogMirror(
+            SourceConfig config, ReadAhead<List<SourceEvent>> queue, OffsetStorageReader offsets, InstantSource clock) {
         this.config = config;
         this.queue = queue;
         this.offsets = offsets;

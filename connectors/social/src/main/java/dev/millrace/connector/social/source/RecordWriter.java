@@ -3,6 +3,7 @@ package dev.millrace.connector.social.source;
 import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.support.BadRowException;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.Date;
@@ -37,10 +38,10 @@ public final class RecordWriter {
 
     private final SocialSourceConfig config;
     private final Map<String, String> partition;
-    private final RecordBuffer buffer;
+    private final ReadAhead<SourceRecord> buffer;
     private long skipped;
 
-    public RecordWriter(SocialSourceConfig config, Map<String, String> partition, RecordBuffer buffer) {
+    public RecordWriter(SocialSourceConfig config, Map<String, String> partition, ReadAhead<SourceRecord> buffer) {
         this.config = config;
         this.partition = partition;
         this.buffer = buffer;

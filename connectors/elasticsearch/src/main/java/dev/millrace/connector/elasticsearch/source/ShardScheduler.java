@@ -3,6 +3,7 @@ package dev.millrace.connector.elasticsearch.source;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
+import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -10,39 +11,26 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the shards of a task in turn, one page ahead of the task. Requests run on this thread, so that the task can always answer
- * its worker, whatever the cluster does.
- */
-public final class ReadingThread implements AutoCloseable {
+/** Reads the shards of a task in turn, each when it is due. Reading thread only. */
+public final class ShardScheduler implements ReadAhead.Reader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReadingThread.class);
-    private static final long CLOSE_MS = 2_000;
+    private static final Logger LOG = LoggerFactory.getLogger(ShardScheduler.class);
 
     private final List<ShardReader> readers;
     private final ConnectionConfig.Retries retries;
     private final Consumer<Problem> warnings;
     private final Contact contact;
-    private final BlockingQueue<Page> pages = new ArrayBlockingQueue<>(1);
+    private final ReadAhead<Page> pages;
     private final Map<ShardReader, Integer> failures = new HashMap<>();
-    private final Thread thread;
 
-    private volatile boolean isCaughtUp;
-    private volatile boolean isClosed;
-    private volatile @Nullable Throwable failure;
-
-    public ReadingThread(
-            String name,
+    public ShardScheduler(
+            ReadAhead<Page> pages,
             List<ShardReader> readers,
             ConnectionConfig.Retries retries,
             Consumer<Problem> warnings,
@@ -51,53 +39,21 @@ public final class ReadingThread implements AutoCloseable {
         this.readers = readers;
         this.retries = retries;
         this.warnings = warnings;
-        thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.pages = pages;
     }
 
-    public void start() {
-        thread.start();
-    }
-
-    /**
-     * Returns the next page; null if there is none within the time.
-     *
-     * @throws ConnectException when a shard can't be read
-     */
-    public @Nullable Page poll(long waitMs) throws InterruptedException {
-        Page page = pages.poll(waitMs, TimeUnit.MILLISECONDS);
-        Throwable failed = failure;
-        if (page == null && failed != null) {
-            throw new ConnectException(
-                    failed instanceof ConnectException ? failed.getMessage() : failed.toString(), failed);
-        }
-        return page;
-    }
-
-    /** Returns whether all documents that the last searches found have been returned. */
-    public boolean isCaughtUp() {
-        return isCaughtUp && pages.isEmpty();
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                for (ShardReader reader : readers) {
-                    if (reader.dueAtMs() <= System.currentTimeMillis()) {
-                        read(reader);
-                    }
+    @Override
+    public void run() throws InterruptedException {
+        while (true) {
+            for (ShardReader reader : readers) {
+                if (reader.dueAtMs() <= System.currentTimeMillis()) {
+                    read(reader);
                 }
-                isCaughtUp = readers.stream().allMatch(ShardReader::isCaughtUp);
-                long dueAtMs =
-                        readers.stream().mapToLong(ShardReader::dueAtMs).min().orElse(Long.MAX_VALUE);
-                Thread.sleep(Math.max(0, dueAtMs - System.currentTimeMillis()));
             }
-        } catch (InterruptedException e) {
-            // The task has stopped.
-        } catch (RuntimeException | Error e) {
-            if (!isClosed) { // The client throws one when its thread is interrupted.
-                failure = e;
-            }
+            pages.caughtUp(readers.stream().allMatch(ShardReader::isCaughtUp));
+            long dueAtMs =
+                    readers.stream().mapToLong(ShardReader::dueAtMs).min().orElse(Long.MAX_VALUE);
+            Thread.sleep(Math.max(0, dueAtMs - System.currentTimeMillis()));
         }
     }
 
@@ -105,7 +61,7 @@ public final class ReadingThread implements AutoCloseable {
         contact.onRequest(this);
         try {
             reader.read(System::currentTimeMillis, page -> {
-                isCaughtUp = false;
+                pages.caughtUp(false);
                 onSuccess(reader);
                 contact.onRequestEnd(this);
                 pages.put(page);
@@ -170,17 +126,5 @@ public final class ReadingThread implements AutoCloseable {
                 pauseMs,
                 error.toString());
         reader.retryAt(System.currentTimeMillis() + pauseMs);
-    }
-
-    /** Ends the thread, also during a request. */
-    @Override
-    public void close() {
-        isClosed = true;
-        thread.interrupt();
-        try {
-            thread.join(CLOSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }
