@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc;
 
-import dev.millrace.connector.jdbc.source.ChangeLogs;
 import dev.millrace.connector.jdbc.source.DatabaseCheck;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.OffsetFormat;
@@ -103,7 +102,7 @@ public class JdbcSourceConnector extends SourceConnector implements TableSource 
             Map<String, String> settings, String cluster, Map<Map<String, ?>, Map<String, ?>> offsets) {
         var config = new SourceConfig(translation.apply(settings), cluster);
         Map<String, ?> position = offsets.getOrDefault(Mirror.LOG, Map.of());
-        return config.wantsLog() || !position.isEmpty() ? ChangeLogs.release(config, position) : List.of();
+        return config.wantsLog() || !position.isEmpty() ? config.releaseLog(position) : List.of();
     }
 
     @Override

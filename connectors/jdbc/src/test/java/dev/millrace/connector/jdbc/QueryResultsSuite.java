@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -14,7 +13,6 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.type.LogicalType;
-import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -328,12 +326,8 @@ abstract class QueryResultsSuite {
         assertThat(feed.worker.reasons).singleElement().asString().contains("another in its value");
     }
 
-    private Map<String, Set<String>> indexes() throws SQLException {
-        Dialect dialect = Dialects.of(sink.url);
-        var connection = sink.database.getConnection();
-        return Catalog.indexes(
-                connection,
-                dialect,
-                Catalog.find(connection, dialect, TableName.in(null, "sums")).name());
+    private Map<String, Set<String>> indexes() {
+        return sink.catalog(catalog ->
+                catalog.indexes(catalog.find(TableName.in(null, "sums")).name()));
     }
 }

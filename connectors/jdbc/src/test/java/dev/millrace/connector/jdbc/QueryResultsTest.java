@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -90,7 +89,7 @@ class QueryResultsTest {
             send("sums", List.of(TEXT, TEXT), 1, "a", null);
             run();
             Dialect dialect = Dialects.of(sink.url);
-            var columns = Catalog.find(sink.database.getConnection(), dialect, TableName.in(null, "sums"))
+            var columns = sink.catalog(catalog -> catalog.find(TableName.in(null, "sums")))
                     .columns();
             List<String> conditions = new ArrayList<>(dialect.isKey(columns.get("k0"), false));
             conditions.addAll(dialect.isKey(columns.get("k1"), true));

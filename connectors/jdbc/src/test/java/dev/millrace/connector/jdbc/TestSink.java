@@ -1,11 +1,15 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.JdbcSinkConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -54,6 +58,12 @@ final class TestSink implements AutoCloseable {
         JdbcSinkTask task = worker.start(settings(settings), PARTITION);
         tasks.add(task);
         return task;
+    }
+
+    <T> T catalog(Function<Catalog, T> question) {
+        try (Database own = Database.connect(new JdbcSinkConfig(settings()).connection())) {
+            return question.apply(own.catalog());
+        }
     }
 
     /** Each row's values; a single value stands for itself. */

@@ -1,12 +1,13 @@
 package dev.millrace.connector.jdbc.confluent;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.support.ForeignSettings;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -15,7 +16,6 @@ final class SourceTranslation {
 
     private static final String NUMERIC_MAPPING = "numeric.mapping";
     private static final String GRANULARITY = "timestamp.granularity";
-    private static final Pattern MYSQL = Pattern.compile("jdbc:(mysql|mariadb):");
 
     private static final ForeignSettings SETTINGS = ConnectionTranslation.define(SourceSettings.DEFINITION)
             .withDefault(NUMERIC_MAPPING, "none")
@@ -41,9 +41,10 @@ final class SourceTranslation {
         String mapping = settings.get(NUMERIC_MAPPING) == null && given.getBoolean("numeric.precision.mapping")
                 ? "precision_only"
                 : lower(given, NUMERIC_MAPPING);
-        // Confluent's source maps the JDBC type NUMERIC only, and these drivers report DECIMAL for it.
+        Dialect dialect = Dialects.of(given.getString(ConnectionConfig.URL));
         if (mapping.matches("precision_only|best_fit|best_fit_eager_double")
-                && MYSQL.matcher(given.getString(ConnectionConfig.URL)).lookingAt()) {
+                && dialect != null
+                && !dialect.types().hasNumeric()) {
             warnings.accept(NUMERIC_MAPPING + "=" + mapping + " has no effect on MySQL and MariaDB, as in Confluent's"
                     + " source; set best_fit_or_string to map their decimals");
             return "none";

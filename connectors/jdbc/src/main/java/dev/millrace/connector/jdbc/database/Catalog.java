@@ -1,100 +1,159 @@
 package dev.millrace.connector.jdbc.database;
 
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
-import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.mapper.RowMapper;
+import org.jdbi.v3.core.statement.StatementContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the definitions of tables. Names match in any case; an exact match comes first. */
-public final class Catalog {
+/** Finds and describes the tables of a database, for source and sink. Names match in any case; an exact match comes first. Task's thread only. */
+public record Catalog(Database database, Dialect dialect, Engine engine) {
+
+    public static final String PARTITIONED = "PARTITIONED TABLE";
+
+    /** The type of a table in which the database keeps an index, such as one for full-text search. */
+    public static final String SHADOW = "SHADOW TABLE";
 
     /** The types of tables that rows can be written to. */
     public static final Set<String> WRITABLE = Set.of(
-            "TABLE",
-            "PARTITIONED TABLE",
-            "FOREIGN TABLE",
-            "VIEW",
-            "GLOBAL TEMPORARY",
-            "LOCAL TEMPORARY",
-            "TEMPORARY TABLE");
+            "TABLE", PARTITIONED, "FOREIGN TABLE", "VIEW", "GLOBAL TEMPORARY", "LOCAL TEMPORARY", "TEMPORARY TABLE");
 
     /** The types of tables that have their own rows and keys. */
-    public static final Set<String> STORED = Set.of("TABLE", "PARTITIONED TABLE");
+    public static final Set<String> STORED = Set.of("TABLE", PARTITIONED);
 
     private static final int READ_ATTEMPTS = 3;
 
-    /** An existing table. Columns have their names in the database, and its order. */
-    public record Table(TableName name, Map<String, TableColumn> columns) {
+    /**
+     * An existing table. Columns have their names in the database, and its order.
+     *
+     * @param type as the driver names it, in upper case
+     */
+    public record Table(TableName name, String type, Map<String, TableColumn> columns) {
 
+        /** Returns the columns of the primary key, in the table's order. */
         public List<String> primaryKey() {
             return columns.values().stream()
                     .filter(TableColumn::primaryKey)
                     .map(TableColumn::name)
                     .toList();
         }
-    }
 
-    private Catalog() {}
+        /** Finds a column in any case. */
+        public @Nullable TableColumn column(String wanted) {
+            return columns.get(match(wanted, columns.keySet()));
+        }
 
-    /** Returns null when there is no such table. */
-    public static @Nullable Table find(Connection connection, Dialect dialect, TableName wanted) throws SQLException {
-        return find(connection, dialect, wanted, WRITABLE);
+        /** Finds columns in any case, and leaves out the missing ones. */
+        public List<TableColumn> columns(List<String> wanted) {
+            return wanted.stream().map(this::column).filter(Objects::nonNull).toList();
+        }
+
+        public boolean isStored() {
+            return STORED.contains(type);
+        }
     }
 
     /**
-     * Returns null when there is no such table of these types.
+     * Lists the users' tables with their types.
      *
-     * @param types as the driver names them, in upper case
+     * @param catalog null for the connection's own
+     * @param schemaPattern as in LIKE; null for all
      */
-    public static @Nullable Table find(Connection connection, Dialect dialect, TableName wanted, Set<String> types)
+    public Map<TableName, String> list(@Nullable String catalog, @Nullable String schemaPattern) {
+        Map<TableName, String> tables = database.call(handle -> tables(handle, catalog, schemaPattern));
+        tables.keySet().removeIf(table -> engine.systemSchemas()
+                .contains(Objects.toString(table.schema(), "").toLowerCase(Locale.ROOT)));
+        rows(engine.shadowTablesQuery(), (row, context) -> name(row, 1)).forEach(name -> tables.replace(name, SHADOW));
+        return tables;
+    }
+
+    /** Drivers list indexes, sequences and system tables too. */
+    private Map<TableName, String> tables(Handle handle, @Nullable String catalog, @Nullable String schemaPattern)
             throws SQLException {
-        DatabaseMetaData metadata = connection.getMetaData();
-        Place place = dialect.schemasAreCatalogs() ? inCatalog(connection, wanted) : inSchema(connection, wanted);
-        if (place == null) {
-            return null;
-        }
-        String schemaPattern = place.schema() == null ? null : escaped(place.schema(), metadata);
-        for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-            String table = match(wanted.table(), tables(metadata, place.catalog(), schemaPattern, types));
-            if (table == null) {
-                return null;
+        Connection connection = handle.getConnection();
+        String searched = catalog == null ? connection.getCatalog() : catalog;
+        Map<TableName, String> tables = new LinkedHashMap<>();
+        try (ResultSet rows = connection.getMetaData().getTables(searched, schemaPattern, "%", null)) {
+            while (rows.next()) {
+                String schema = rows.getString(dialect.schemasAreCatalogs() ? "TABLE_CAT" : "TABLE_SCHEM");
+                String type = String.valueOf(rows.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
+                tables.put(TableName.in(schema, rows.getString("TABLE_NAME")), type.replace("BASE TABLE", "TABLE"));
             }
-            Map<String, TableColumn> columns = columns(connection, dialect, place, table);
+        }
+        return tables;
+    }
+
+    /** Returns null when there is no such table that takes rows. */
+    public @Nullable Table find(TableName wanted) {
+        return find(wanted, WRITABLE);
+    }
+
+    /** Returns null when there is no such table of these types. */
+    public @Nullable Table find(TableName wanted, Set<String> types) {
+        return database.describe(handle -> find(handle, wanted, types)).orElse(null);
+    }
+
+    private Optional<Table> find(Handle handle, TableName wanted, Set<String> types) throws SQLException {
+        Connection connection = handle.getConnection();
+        boolean isCatalog = dialect.schemasAreCatalogs();
+        String named = wanted.schema();
+        String place = named != null ? named : isCatalog ? connection.getCatalog() : connection.getSchema();
+        if (isCatalog && (place == null || place.isEmpty())) {
+            throw new ConnectException("table " + wanted + " is in no database: name one in " + ConnectionConfig.URL
+                    + ", or before the table in table.name.format");
+        }
+        List<String> schemas = isCatalog && named == null ? List.of(place) : schemas(handle);
+        String schema = place == null ? null : match(place, schemas);
+        if (schema == null && place != null && !schemas.isEmpty()) {
+            return Optional.empty();
+        }
+        String pattern = isCatalog || schema == null ? null : escaped(schema, connection.getMetaData());
+        for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
+            Map<String, String> candidates = new LinkedHashMap<>();
+            tables(handle, isCatalog ? schema : null, pattern)
+                    .forEach((name, type) -> candidates.put(name.table(), type));
+            candidates.values().retainAll(types);
+            String table = match(wanted.table(), candidates.keySet());
+            if (table == null) {
+                return Optional.empty();
+            }
+            Map<String, TableColumn> columns = columns(connection, schema, table);
             if (columns != null) {
-                return new Table(TableName.in(place.qualifier(), table), columns);
+                return Optional.of(
+                        new Table(TableName.in(schema, table), Objects.requireNonNull(candidates.get(table)), columns));
             }
         }
         throw new SQLTransientException("table " + wanted + " changes while its definition is read");
     }
 
     /** Returns null if the table has changed meanwhile. H2 replaces a table to alter it, and has no type for the columns of the old one. */
-    private static @Nullable Map<String, TableColumn> columns(
-            Connection connection, Dialect dialect, Place place, String table) throws SQLException {
+    private @Nullable Map<String, TableColumn> columns(Connection connection, @Nullable String schema, String table)
+            throws SQLException {
         Map<String, TableColumn> columns = new LinkedHashMap<>();
-        try (PreparedStatement query = connection.prepareStatement(dialect.columnsQuery())) {
-            query.setString(1, place.qualifier());
+        try (PreparedStatement query = connection.prepareStatement(engine.columnsQuery())) {
+            query.setString(1, schema);
             query.setString(2, table);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
@@ -117,131 +176,86 @@ public final class Catalog {
         return columns;
     }
 
-    /** Returns the columns of a table's primary key, in that key's order. */
-    public static List<String> primaryKey(Handle handle, Dialect dialect, TableName table) throws SQLException {
-        if (dialect instanceof SqliteDialect) {
-            // Its driver parses the table's statement, and takes "k collate nocase" for a name.
-            return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table.table())
-                    .mapTo(String.class)
-                    .list();
-        }
-        DatabaseMetaData metadata = handle.getConnection().getMetaData();
-        String schema = table.parts().size() > 1 ? table.parts().get(0) : null;
-        Map<Integer, String> columns = new TreeMap<>();
-        try (ResultSet rows = dialect.schemasAreCatalogs()
-                ? metadata.getPrimaryKeys(schema, null, table.table())
-                : metadata.getPrimaryKeys(null, schema, table.table())) {
-            while (rows.next()) {
-                columns.put(rows.getInt("KEY_SEQ"), rows.getString("COLUMN_NAME"));
-            }
-        }
-        return List.copyOf(columns.values());
+    private List<String> schemas(Handle handle) {
+        return handle.queryMetadata(
+                        metadata -> dialect.schemasAreCatalogs() ? metadata.getCatalogs() : metadata.getSchemas())
+                .map((row, context) -> row.getString(1))
+                .withStream(names -> names.distinct().toList());
+    }
+
+    public boolean hasSchema(String name) {
+        return database.call(this::schemas).contains(name);
+    }
+
+    /** Reads all parts of a table that a copy can have; nothing of a view. */
+    public Engine.Found definition(TableName table, Omissions omissions) {
+        return find(table, STORED) == null
+                ? Engine.Found.NOTHING
+                : database.describe(
+                        handle -> database.inTransaction(handle, open -> engine.read(open, table, omissions)));
+    }
+
+    public List<String> orderedPrimaryKey(TableName table) {
+        return database.describe(handle -> engine.primaryKey(handle, table));
+    }
+
+    /** See {@link Engine#indexes}. */
+    public Map<String, Set<String>> indexes(TableName table) {
+        return database.describe(handle -> engine.indexes(handle, table));
+    }
+
+    /** See {@link Engine#tableId}. */
+    public String idOf(TableName table) {
+        return database.call(handle -> engine.tableId(handle, table));
+    }
+
+    public Set<TableName> parents(TableName table) {
+        return new LinkedHashSet<>(database.call(handle -> engine.parents(handle, table)));
+    }
+
+    /** Returns the partitions and the inheriting tables, by their direct parent. */
+    public Map<TableName, List<TableName>> children() {
+        return grouped(engine.childTablesQuery(), (row, context) -> Map.entry(name(row, 3), name(row, 1)));
     }
 
     /** Returns the foreign keys of all tables. */
-    public static Set<ForeignKey> foreignKeys(Connection connection, Dialect dialect) throws SQLException {
-        Map<String, ForeignKey> keys = new LinkedHashMap<>();
-        try (Statement query = connection.createStatement();
-                ResultSet rows = query.executeQuery(dialect.foreignKeysQuery())) {
-            while (rows.next()) {
-                ForeignKey part = new ForeignKey(
-                        TableName.in(rows.getString(2), rows.getString(3)),
-                        List.of(rows.getString(4)),
-                        TableName.in(rows.getString(5), rows.getString(6)),
-                        List.of(rows.getString(7)),
-                        rows.getBoolean(8),
-                        rows.getBoolean(9));
-                keys.merge(rows.getString(1), part, Catalog::joined);
-            }
-        }
-        return new LinkedHashSet<>(keys.values());
+    public List<ForeignKey> foreignKeys() {
+        return grouped(engine.foreignKeysQuery(), Catalog::keyPart).values().stream()
+                .map(Catalog::joined)
+                .distinct()
+                .toList();
     }
 
-    private static ForeignKey joined(ForeignKey first, ForeignKey next) {
-        return new ForeignKey(
-                first.child(),
-                Stream.concat(first.childColumns().stream(), next.childColumns().stream())
-                        .toList(),
-                first.parent(),
-                Stream.concat(first.parentColumns().stream(), next.parentColumns().stream())
-                        .toList(),
-                first.deferrable(),
-                first.restrictsDeletes());
+    private static Map.Entry<String, ForeignKey> keyPart(ResultSet row, StatementContext context) throws SQLException {
+        List<String> from = List.of(row.getString(4));
+        List<String> to = List.of(row.getString(7));
+        var part = new ForeignKey(name(row, 2), from, name(row, 5), to, row.getBoolean(8), row.getBoolean(9));
+        return Map.entry(row.getString(1), part);
     }
 
-    /** Returns the names of a table's indexes, each with the columns in which it keeps all rows apart. */
-    public static Map<String, Set<String>> indexes(Connection connection, Dialect dialect, TableName table)
-            throws SQLException {
-        String schema = table.parts().size() > 1 ? table.parts().get(0) : null;
-        boolean isCatalog = dialect.schemasAreCatalogs();
-        Map<String, Set<String>> indexes = new HashMap<>();
-        try (ResultSet rows = connection
-                .getMetaData()
-                .getIndexInfo(isCatalog ? schema : null, isCatalog ? null : schema, table.table(), false, true)) {
-            while (rows.next()) {
-                Set<String> columns =
-                        indexes.computeIfAbsent(String.valueOf(rows.getString("INDEX_NAME")), name -> new HashSet<>());
-                if (!rows.getBoolean("NON_UNIQUE") && rows.getString("FILTER_CONDITION") == null) {
-                    columns.add(String.valueOf(rows.getString("COLUMN_NAME")));
-                }
-            }
-        }
-        return indexes;
+    private static ForeignKey joined(List<ForeignKey> parts) {
+        ForeignKey first = parts.get(0);
+        List<String> from =
+                parts.stream().map(part -> part.childColumns().get(0)).toList();
+        List<String> to =
+                parts.stream().map(part -> part.parentColumns().get(0)).toList();
+        return new ForeignKey(first.child(), from, first.parent(), to, first.deferrable(), first.restrictsDeletes());
     }
 
-    public static boolean hasRows(Handle handle, Dialect dialect, TableName table) {
-        return handle.select("SELECT 1 FROM " + dialect.quote(table) + " LIMIT 1")
-                .mapTo(Integer.class)
-                .findFirst()
-                .isPresent();
-    }
-
-    public static boolean hasSchema(Connection connection, String name) throws SQLException {
-        return names(connection.getMetaData().getSchemas(), "TABLE_SCHEM").contains(name);
-    }
-
-    /** Where a table is, in the database's own names; a null part does not exist in this kind of database. */
-    private record Place(@Nullable String catalog, @Nullable String schema) {
-
-        @Nullable
-        String qualifier() {
-            return schema == null ? catalog : schema;
-        }
-    }
-
-    private static @Nullable Place inSchema(Connection connection, TableName wanted) throws SQLException {
-        Set<String> schemas = names(connection.getMetaData().getSchemas(), "TABLE_SCHEM");
-        if (schemas.isEmpty()) {
-            return new Place(null, null);
-        }
-        List<String> parts = wanted.parts();
-        String wantedSchema = parts.size() > 1 ? parts.get(parts.size() - 2) : connection.getSchema();
-        String schema = wantedSchema == null ? null : match(wantedSchema, schemas);
-        return wantedSchema != null && schema == null ? null : new Place(connection.getCatalog(), schema);
-    }
-
-    private static @Nullable Place inCatalog(Connection connection, TableName wanted) throws SQLException {
-        List<String> parts = wanted.parts();
-        if (parts.size() > 1) {
-            String catalog = match(
-                    parts.get(parts.size() - 2), names(connection.getMetaData().getCatalogs(), "TABLE_CAT"));
-            return catalog == null ? null : new Place(catalog, null);
-        }
-        String current = connection.getCatalog();
-        if (current == null || current.isEmpty()) {
-            throw new ConnectException("table " + wanted + " is in no database: name one in " + ConnectionConfig.URL
-                    + ", or before the table in table.name.format");
-        }
-        return new Place(current, null);
+    public boolean hasRow(TableName table, String condition) {
+        String query = "SELECT 1 FROM " + dialect.quote(table) + " WHERE " + condition + " LIMIT 1";
+        return !rows(query, (row, context) -> true).isEmpty();
     }
 
     /** Returns the name that the database gives to an unquoted one. */
-    public static String folded(Connection connection, String name) throws SQLException {
-        DatabaseMetaData metadata = connection.getMetaData();
-        if (metadata.storesUpperCaseIdentifiers()) {
-            return name.toUpperCase(Locale.ROOT);
-        }
-        return metadata.storesLowerCaseIdentifiers() ? name.toLowerCase(Locale.ROOT) : name;
+    public String folded(String name) {
+        return database.call(handle -> {
+            DatabaseMetaData metadata = handle.getConnection().getMetaData();
+            if (metadata.storesUpperCaseIdentifiers()) {
+                return name.toUpperCase(Locale.ROOT);
+            }
+            return metadata.storesLowerCaseIdentifiers() ? name.toLowerCase(Locale.ROOT) : name;
+        });
     }
 
     /** Returns the exact name if it exists, else the one that differs in case only. */
@@ -256,35 +270,22 @@ public final class Catalog {
         return alike.isEmpty() ? null : alike.get(0);
     }
 
-    private static Set<String> names(ResultSet rows, String column) throws SQLException {
-        Set<String> names = new LinkedHashSet<>();
-        try (rows) {
-            while (rows.next()) {
-                names.add(rows.getString(column));
-            }
-        }
-        return names;
+    private <T> List<T> rows(@Nullable String query, RowMapper<T> mapper) {
+        return query == null
+                ? List.of()
+                : database.call(handle -> handle.select(query).map(mapper).list());
     }
 
-    /** Drivers list indexes, sequences and system tables too. */
-    private static Set<String> tables(
-            DatabaseMetaData metadata, @Nullable String catalog, @Nullable String schemaPattern, Set<String> types)
-            throws SQLException {
-        Set<String> tables = new LinkedHashSet<>();
-        try (ResultSet rows = metadata.getTables(catalog, schemaPattern, "%", null)) {
-            while (rows.next()) {
-                if (types.contains(tableType(rows))) {
-                    tables.add(rows.getString("TABLE_NAME"));
-                }
-            }
+    private <K, V> Map<K, List<V>> grouped(@Nullable String query, RowMapper<Map.Entry<K, V>> mapper) {
+        Map<K, List<V>> groups = new LinkedHashMap<>();
+        for (Map.Entry<K, V> row : rows(query, mapper)) {
+            groups.computeIfAbsent(row.getKey(), absent -> new ArrayList<>()).add(row.getValue());
         }
-        return tables;
+        return groups;
     }
 
-    /** Returns the type in the current row of {@link DatabaseMetaData#getTables}, named alike for all drivers. */
-    public static String tableType(ResultSet row) throws SQLException {
-        String type = String.valueOf(row.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
-        return type.equals("BASE TABLE") ? "TABLE" : type;
+    private static TableName name(ResultSet row, int schemaColumn) throws SQLException {
+        return TableName.in(row.getString(schemaColumn), row.getString(schemaColumn + 1));
     }
 
     /** Returns a search pattern that matches this name only. */

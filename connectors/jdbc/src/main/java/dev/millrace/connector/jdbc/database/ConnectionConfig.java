@@ -2,19 +2,21 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
+import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.types.Password;
-import org.jspecify.annotations.Nullable;
 
 /** The settings of the connection, which source and sink share. Immutable. */
 public final class ConnectionConfig {
@@ -49,8 +51,12 @@ public final class ConnectionConfig {
      * @throws SettingException naming the setting and the remedy
      */
     public ConnectionConfig(AbstractConfig settings) {
+        this(settings, dialect(settings.getString(URL), settings.getString(DIALECT)));
+    }
+
+    ConnectionConfig(AbstractConfig settings, Dialect dialect) {
         this.settings = settings;
-        this.dialect = dialect(url(), settings.getString(DIALECT));
+        this.dialect = dialect;
         this.zone = zone(settings.getString(DB_TIMEZONE));
         this.driverProperties = settings.getBoolean(PASS_UNKNOWN) ? unknownSettings() : Map.of();
     }
@@ -107,19 +113,26 @@ public final class ConnectionConfig {
         return settings.getString(URL);
     }
 
-    @Nullable
-    String user() {
-        return settings.getString(USER);
+    /** Opens a connection with further properties of the driver. The caller owns it. */
+    public Connection open(Map<String, String> further) throws SQLException {
+        return open(further, 0);
     }
 
-    @Nullable
-    String password() {
-        Password password = settings.getPassword(PASSWORD);
-        return password == null ? null : password.value();
-    }
-
-    Map<String, String> driverProperties() {
-        return driverProperties;
+    Connection open(Map<String, String> further, int idleTimeoutMs) throws SQLException {
+        Map<String, String> given = new HashMap<>(driverProperties);
+        given.putAll(further);
+        Optional.ofNullable(settings.getString(USER)).ifPresent(user -> given.put("user", user));
+        Optional.ofNullable(settings.getPassword(PASSWORD)).ifPresent(secret -> given.put("password", secret.value()));
+        Connection opened = dialect.connect(new Login(url(), zone, given));
+        try (Statement statement = opened.createStatement()) {
+            for (String sql : dialect.setUp(zone, idleTimeoutMs)) {
+                statement.execute(sql);
+            }
+        } catch (SQLException e) {
+            opened.close();
+            throw e;
+        }
+        return opened;
     }
 
     int attempts() {
@@ -173,11 +186,11 @@ public final class ConnectionConfig {
 
     /** Drivers read properties like the settings of a URL, so the same ones are refused. */
     private Map<String, String> unknownSettings() {
-        String bareUrl = url().startsWith("jdbc:h2:") ? "jdbc:h2:mem:;" : "?";
+
         Map<String, String> properties = new HashMap<>();
         settings.originalsWithPrefix(PREFIX).forEach((name, value) -> {
             if (value != null && !settings.values().containsKey(PREFIX + name)) {
-                if (dialect.runningCode(bareUrl + name + "=" + value) != null) {
+                if (dialect.runningCode(name, value.toString()) != null) {
                     requireCodeAllowed(PREFIX + Printable.line(name), "this property of the driver");
                 }
                 properties.put(name, value.toString());

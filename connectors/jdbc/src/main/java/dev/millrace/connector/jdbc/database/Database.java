@@ -1,18 +1,22 @@
 package dev.millrace.connector.jdbc.database;
 
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.rows.contract.Contact;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
@@ -49,6 +53,7 @@ public final class Database implements AutoCloseable {
     private final KeptConnection connection;
     private final Jdbi jdbi;
     private final @Nullable String limits;
+    private final long releaseAfterMs;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
         this.contact = contact;
@@ -56,6 +61,7 @@ public final class Database implements AutoCloseable {
         this.thread = new DatabaseThread(Thread.currentThread().getName() + "-database");
         this.connection = new KeptConnection(config, idleTimeoutMs);
         this.limits = config.dialect().limitTransaction(idleTimeoutMs);
+        this.releaseAfterMs = config.dialect().releaseAfterMs(config.url());
         this.jdbi = Jdbi.create(connection);
         jdbi.getConfig(SqlStatements.class).setSqlParser(new PositionalSql());
         jdbi.setTemplateEngine(new NoTemplateEngine()); // The default loads a lexer, and takes <name> for a variable.
@@ -73,25 +79,25 @@ public final class Database implements AutoCloseable {
     /** Connects with a limit for idle transactions, where the server has one; 0 for none. */
     public static Database connect(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
         Database database = new Database(config, idleTimeoutMs, contact);
-        boolean connected = false;
         try {
-            database.connect();
-            connected = true;
+            database.attempt(ConnectionConfig.URL + ": can't connect: ", () -> database.run(handle -> {}));
             return database;
-        } finally {
-            if (!connected) {
-                database.close();
-            }
+        } catch (RuntimeException | Error e) {
+            database.close();
+            throw e;
         }
     }
 
-    /** Opens a connection with further properties of the driver. The caller owns it. */
-    public static Connection open(ConnectionConfig config, Map<String, String> properties) throws SQLException {
-        return new KeptConnection(config, 0).open(false, properties);
+    public ConnectionConfig config() {
+        return config;
     }
 
-    private void connect() {
-        attempt(ConnectionConfig.URL + ": can't connect: ", () -> run(handle -> {}));
+    public Dialect dialect() {
+        return config.dialect();
+    }
+
+    public Catalog catalog() {
+        return new Catalog(this, dialect(), dialect().engine());
     }
 
     /**
@@ -107,7 +113,8 @@ public final class Database implements AutoCloseable {
                 contact.onSuccess(this);
                 return;
             } catch (JdbiException e) {
-                if (!isTransient(e) || attempt >= config.attempts()) {
+                boolean waitsOn = config.attempts() > 1 && waitsForFile(e);
+                if (!isTransient(e) || (attempt >= config.attempts() && !waitsOn)) {
                     throw failed(failed, e);
                 }
                 contact.onRetry(this, failed + explain(e));
@@ -135,12 +142,14 @@ public final class Database implements AutoCloseable {
             throw dropSpoiled(e);
         } finally {
             contact.onRequestEnd(this);
+            if (releaseAfterMs > 0) {
+                thread.whenIdle(releaseAfterMs, connection::close);
+            }
         }
     }
 
     private JdbiException dropSpoiled(JdbiException e) {
-        SQLException failure = cause(e);
-        if (failure != null && config.dialect().spoilsConnection(failure)) {
+        if (kindOf(e) == FailureKind.LOCKED_FILE) {
             connection.close();
         }
         return e;
@@ -184,7 +193,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** Reads definitions of tables while no task changes one. H2 would show a table's columns without their types. */
-    public <T> T describe(HandleCallback<T, SQLException> work) {
+    <T> T describe(HandleCallback<T, SQLException> work) {
         return thread.call(() -> locked(DEFINITIONS.readLock(), work));
     }
 
@@ -195,20 +204,31 @@ public final class Database implements AutoCloseable {
 
     /** Runs a transaction that defines something. It may read all rows of a table, so its silence is no outage. */
     public void defineAll(HandleConsumer<SQLException> work) {
-        start(DEFINITIONS.writeLock(), handle -> {
-                    Connection open = handle.getConnection();
-                    int timeoutMs = open.getNetworkTimeout();
-                    contact.onLongWork(this);
-                    open.setNetworkTimeout(Runnable::run, timeoutMs == 0 ? 0 : Math.max(timeoutMs, DEFINITION_MS_MAX));
-                    try {
-                        work.useHandle(handle);
-                    } finally {
-                        if (!open.isClosed()) {
-                            open.setNetworkTimeout(Runnable::run, timeoutMs);
-                        }
-                    }
-                })
-                .await();
+        start(DEFINITIONS.writeLock(), handle -> runLong(handle, work)).await();
+    }
+
+    private void runLong(Handle handle, HandleConsumer<SQLException> work) throws SQLException {
+        Connection open = handle.getConnection();
+        int timeoutMs = networkTimeoutMs(open);
+        contact.onLongWork(this);
+        if (timeoutMs > 0) {
+            open.setNetworkTimeout(Runnable::run, Math.max(timeoutMs, DEFINITION_MS_MAX));
+        }
+        try {
+            work.useHandle(handle);
+        } finally {
+            if (timeoutMs > 0 && !open.isClosed()) {
+                open.setNetworkTimeout(Runnable::run, timeoutMs);
+            }
+        }
+    }
+
+    private static int networkTimeoutMs(Connection open) throws SQLException {
+        try {
+            return open.getNetworkTimeout();
+        } catch (SQLFeatureNotSupportedException e) {
+            return 0; // The driver of an embedded database need not have one.
+        }
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
@@ -236,12 +256,34 @@ public final class Database implements AutoCloseable {
         return contact;
     }
 
+    public FailureKind kindOf(Throwable e) {
+        SQLException failure = cause(e);
+        FailureKind kind = failure == null ? FailureKind.OTHER : dialect().kindOf(failure);
+        boolean passes = failure instanceof SQLTransientException || failure instanceof SQLRecoverableException;
+        return passes && !kind.isTransient() ? FailureKind.TRANSIENT : kind;
+    }
+
     /** Returns whether a retry may help. */
     public boolean isTransient(JdbiException e) {
-        SQLException failure = cause(e);
-        return failure instanceof SQLTransientException
-                || failure instanceof SQLRecoverableException
-                || (failure != null && config.dialect().isTransient(failure));
+        return kindOf(e).isTransient();
+    }
+
+    /** Returns whether another program uses the file that this task has released for it. Such a failure counts toward no limit of retries. */
+    public boolean waitsForFile(JdbiException e) {
+        return releaseAfterMs > 0 && kindOf(e) == FailureKind.LOCKED_FILE;
+    }
+
+    /** Returns the answer to a question that the caller can do without; nothing if the database refuses it. Throws if a retry may help. */
+    public <T> Optional<T> unlessRefused(Supplier<T> question) {
+        try {
+            return Optional.of(question.get());
+        } catch (JdbiException e) {
+            if (isTransient(e)) {
+                throw e;
+            }
+            LOG.debug("query refused: error={}", explain(e));
+            return Optional.empty();
+        }
     }
 
     /** Returns the failure in one line for logs and users. */

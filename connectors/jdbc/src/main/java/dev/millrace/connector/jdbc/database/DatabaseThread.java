@@ -1,10 +1,12 @@
 package dev.millrace.connector.jdbc.database;
 
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all work on a connection on a thread that no worker can interrupt. An interrupt closes the file that the thread
@@ -14,10 +16,11 @@ import java.util.function.Supplier;
  */
 final class DatabaseThread implements AutoCloseable {
 
-    private final ExecutorService executor;
+    private final ScheduledExecutorService executor;
+    private @Nullable Future<?> idleWork;
 
     DatabaseThread(String name) {
-        executor = Executors.newSingleThreadExecutor(work -> {
+        executor = Executors.newSingleThreadScheduledExecutor(work -> {
             Thread thread = new Thread(work, name);
             thread.setDaemon(true);
             return thread;
@@ -32,6 +35,14 @@ final class DatabaseThread implements AutoCloseable {
     <T> Supplier<T> start(Supplier<T> work) {
         Future<T> result = executor.submit(work::get);
         return () -> await(result);
+    }
+
+    /** Runs work after a pause, unless this method is called again before. On this thread only. */
+    void whenIdle(long pauseMs, Runnable work) {
+        if (idleWork != null) {
+            idleWork.cancel(false);
+        }
+        idleWork = executor.schedule(work, pauseMs, TimeUnit.MILLISECONDS);
     }
 
     private static <T> T await(Future<T> result) {

@@ -1,24 +1,40 @@
 package dev.millrace.connector.jdbc.definition;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.JsonWriter;
+import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
+import dev.millrace.rows.value.Numbers;
+import dev.millrace.rows.value.Times;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -55,6 +71,28 @@ public abstract class Engine {
     }
 
     /**
+     * Returns a query for a table's columns in their order, with the parts of {@link TableColumn} and the type as its
+     * declaration. The parameters are the table's schema or null, and its name. Drivers tell too little about types.
+     */
+    public abstract String columnsQuery();
+
+    /**
+     * Returns a query for all foreign keys, with a row for each column in the key's order: a name that tells the keys apart;
+     * schema, table and column of the child; the same of the parent; and the two flags of {@link ForeignKey}.
+     */
+    public abstract String foreignKeysQuery();
+
+    /** Returns a query for schema and name of the tables in which the database keeps its own indexes, or null. */
+    public @Nullable String shadowTablesQuery() {
+        return null;
+    }
+
+    /** Returns a query for schema and name of each partition or inheriting table, and then of its parent; or null. */
+    public @Nullable String childTablesQuery() {
+        return null;
+    }
+
+    /**
      * Reads a table, within a transaction.
      *
      * @param table as the catalog names it
@@ -62,11 +100,56 @@ public abstract class Engine {
      */
     public abstract Found read(Handle handle, TableName table, Omissions omissions);
 
-    /** Reads a table, or nothing of a view. */
-    public Found readAny(Handle handle, TableName table, Omissions omissions) throws SQLException {
-        return Catalog.find(handle.getConnection(), dialect, table, Catalog.STORED) == null
-                ? Found.NOTHING
-                : read(handle, table, omissions);
+    /** Returns the columns of a table's primary key, in that key's order. */
+    public List<String> primaryKey(Handle handle, TableName table) {
+        return handle.queryMetadata(metadata -> metadata.getPrimaryKeys(catalog(table), schema(table), table.table()))
+                .map((row, context) -> Map.entry(row.getInt("KEY_SEQ"), row.getString("COLUMN_NAME")))
+                .withStream(parts -> parts.sorted(Map.Entry.comparingByKey())
+                        .map(Map.Entry::getValue)
+                        .toList());
+    }
+
+    /** Returns the tables that a table's foreign keys refer to. */
+    public List<TableName> parents(Handle handle, TableName table) {
+        String schema = dialect.schemasAreCatalogs() ? "PKTABLE_CAT" : "PKTABLE_SCHEM";
+        return handle.queryMetadata(metadata -> metadata.getImportedKeys(catalog(table), schema(table), table.table()))
+                .map((row, context) -> TableName.in(
+                        table.schema() == null ? null : row.getString(schema), row.getString("PKTABLE_NAME")))
+                .list();
+    }
+
+    /** Returns the names of a table's indexes, each with the columns in which it keeps all rows apart. */
+    public Map<String, Set<String>> indexes(Handle handle, TableName table) throws SQLException {
+        Map<String, Set<String>> indexes = new HashMap<>();
+        DatabaseMetaData metadata = handle.getConnection().getMetaData();
+        try (ResultSet rows = metadata.getIndexInfo(catalog(table), schema(table), table.table(), false, true)) {
+            while (rows.next()) {
+                Set<String> columns =
+                        indexes.computeIfAbsent(String.valueOf(rows.getString("INDEX_NAME")), name -> new HashSet<>());
+                if (!rows.getBoolean("NON_UNIQUE") && rows.getString("FILTER_CONDITION") == null) {
+                    columns.add(String.valueOf(rows.getString("COLUMN_NAME")));
+                }
+            }
+        }
+        return indexes;
+    }
+
+    private @Nullable String catalog(TableName table) {
+        return dialect.schemasAreCatalogs() ? table.schema() : null;
+    }
+
+    private @Nullable String schema(TableName table) {
+        return dialect.schemasAreCatalogs() ? null : table.schema();
+    }
+
+    /** Returns the schemas that have no tables of users, in lower case. */
+    public Set<String> systemSchemas() {
+        return Set.of("information_schema");
+    }
+
+    /** Returns whether a child table only stores rows for its parent, and is none of the user's. */
+    public boolean isChunk(TableName child) {
+        return false;
     }
 
     /** Adds the routines and other objects of these tables' schemas that belong to no table. */
@@ -79,28 +162,30 @@ public abstract class Engine {
 
     /** Returns a table's schema for a definition. */
     public String schemaOf(TableName table) {
-        return table.parts().size() > 1
-                ? unlessUsual(table.parts().get(table.parts().size() - 2))
-                : "";
+        return unlessUsual(Objects.toString(table.schema(), ""));
     }
 
     protected String unlessUsual(String schema) {
         return usualSchema() == null || schema.equals(usualSchema()) ? "" : schema;
     }
 
-    /** Returns whether the source stores a JSON column as text. MariaDB does, and reports its type as longtext. */
-    public static boolean keepsJsonText(@Nullable DefinedTable source, String column) {
-        ColumnDefinition definition = source == null ? null : source.columns().get(column);
-        return source != null
-                && definition != null
-                && switch (source.table().engine()) {
-                    case "postgresql" -> definition.type().equals("json");
-                    case "mysql" -> !definition.type().equals("json");
-                    default -> true;
-                };
+    /** Returns whether a column of documents with this declared type stores their text unchanged. */
+    public boolean keepsJsonText(String type) {
+        return true;
     }
 
-    /** Returns text that no other database has; empty in an engine without schemas. */
+    /** Returns whether the default of a JSON column may be the text of a document. */
+    public boolean takesJsonDefaults() {
+        return true;
+    }
+
+    /** Returns the condition that a column has another value than its default. Some types, such as JSON, have no comparison. */
+    public String differsFromDefault(ColumnDefinition column, String constant) {
+        return "CAST(%s AS VARCHAR) IS DISTINCT FROM CAST(CAST(%s AS %s) AS VARCHAR)"
+                .formatted(dialect.quote(column.name()), constant, column.type());
+    }
+
+    /** Returns text that no other database has; empty if several servers may have this one. */
     public String databaseId(Handle handle) {
         return "";
     }
@@ -139,7 +224,7 @@ public abstract class Engine {
         return "";
     }
 
-    /** Returns whether checks and foreign keys can only be a part of CREATE TABLE. */
+    /** Returns whether ALTER TABLE adds checks and keys. If not, CREATE TABLE has the checks, and enforced foreign keys are left out. */
     public boolean addsConstraints() {
         return true;
     }
@@ -147,6 +232,70 @@ public abstract class Engine {
     /** Returns whether a row without its parent is refused. */
     public boolean enforcesForeignKeys(Handle handle) {
         return true;
+    }
+
+    /**
+     * Returns a CREATE TABLE statement.
+     *
+     * @param keys the columns of the primary key, in its order
+     * @param zone in which default values that are moments are stored
+     */
+    public String createTable(TableName table, List<Column> columns, List<Column> keys, ZoneId zone)
+            throws ValueException {
+        StringJoiner items = new StringJoiner(", ", " (", ")");
+        for (Column column : columns) {
+            items.add(definition(column, keys, zone));
+        }
+        if (!keys.isEmpty()) {
+            items.add("PRIMARY KEY ("
+                    + dialect.list(keys.stream().map(Column::name).toList()) + ")");
+        }
+        return "CREATE TABLE IF NOT EXISTS " + dialect.quote(table) + items + tableOptions();
+    }
+
+    /** Returns the end of each CREATE TABLE statement. */
+    public String tableOptions() {
+        return "";
+    }
+
+    /** Returns an ALTER TABLE statement. */
+    public String addColumn(TableName table, Column column, ZoneId zone) throws ValueException {
+        return "ALTER TABLE " + dialect.quote(table) + " ADD COLUMN " + definition(column, List.of(), zone);
+    }
+
+    /**
+     * Returns a column's definition. A required field with a default fills the existing rows, as a reader of the record's
+     * schema would.
+     */
+    private String definition(Column column, List<Column> keys, ZoneId zone) throws ValueException {
+        String type = dialect.types().declaration(column, keys);
+        String definition = dialect.quote(column.name()) + " " + type;
+        if (column.nullable()) {
+            return definition;
+        }
+        try {
+            Object value = defaultValue(column, type, zone);
+            return definition
+                    + (value == null ? "" : " DEFAULT " + dialect.types().literal(value)) + " NOT NULL";
+        } catch (ValueException e) {
+            throw e.in(column.name());
+        }
+    }
+
+    private static @Nullable Object defaultValue(Column column, String type, ZoneId zone) throws ValueException {
+        Object given = column.type().defaultValue();
+        if (ValueText.isNested(given)) {
+            return new JsonWriter(ValueText.COMPACT).text(column.type(), given);
+        }
+        Object value = ConnectValues.toJava(column.type(), given);
+        if (value instanceof Instant || value instanceof LocalDateTime) {
+            return SqlText.of(Times.toLocalTimestamp(value, zone));
+        }
+        if (value instanceof Duration) {
+            return type.equals("INTERVAL") ? value : given;
+        }
+        boolean isText = value instanceof Temporal || (value instanceof Number && Numbers.notFinite(value) != null);
+        return isText && value != null ? ValueText.plain(ZoneOffset.UTC).of(null, value) : value;
     }
 
     public String defaultClause(String expression) {
@@ -178,7 +327,9 @@ public abstract class Engine {
      * @param own whether the sequence is of this engine, and keeps its name
      * @param key the table's primary key
      */
-    public abstract @Nullable String sequenceClause(String column, Sequence sequence, boolean own, List<String> key);
+    public @Nullable String sequenceClause(String column, Sequence sequence, boolean own, List<String> key) {
+        return null;
+    }
 
     /** Returns the text after the last column of the primary key. */
     public String keySuffix(Sequence own) {
@@ -218,8 +369,8 @@ public abstract class Engine {
     }
 
     /** Moves a column's sequence past these numbers, unless it is there. */
-    public abstract void moveSequence(
-            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used);
+    public void moveSequence(
+            Handle handle, TableName table, String column, Sequence sequence, LongSummaryStatistics used) {}
 
     /**
      * Adds a label to a type if that is one of these enums and lacks it. Returns whether it has.
@@ -243,18 +394,9 @@ public abstract class Engine {
     /** Returns the statement that drops a constraint. */
     public String drop(TableName table, Constraint constraint) {
         if (constraint.kind() == Constraint.Kind.UNIQUE_INDEX || !addsConstraints()) {
-            List<String> parts = new ArrayList<>(table.parts());
-            parts.set(parts.size() - 1, constraint.name());
-            return "DROP INDEX " + dialect.quote(new TableName(parts));
+            return "DROP INDEX " + dialect.quote(TableName.in(table.schema(), constraint.name()));
         }
         return "ALTER TABLE " + dialect.quote(table) + " DROP CONSTRAINT " + dialect.quote(constraint.name());
-    }
-
-    /** Returns whether a key or a check has refused a row. */
-    public boolean isOfConstraint(SQLException failure) {
-        return dialect.isDuplicateKey(failure)
-                || dialect.isForeignKeyViolation(failure)
-                || (String.valueOf(failure.getSQLState()).startsWith("23") && !dialect.isNullViolation(failure));
     }
 
     /** Returns the views that keep a column from getting another type. */
@@ -262,15 +404,23 @@ public abstract class Engine {
         return List.of();
     }
 
-    /** Gives a column another type, which holds all its values. */
-    public abstract void widen(Handle handle, TableName table, TableColumn column, String type);
+    /** Gives a column another type, which holds all its values. If the database refuses, the column stays as it is. */
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        execute(handle, alter(table, column.name()) + " SET DATA TYPE " + type);
+    }
+
+    /** Returns a statement that removes NOT NULL from a column. */
+    public String allowNull(Handle handle, TableName table, String column) {
+        return alter(table, column) + " DROP NOT NULL";
+    }
 
     /** Removes the default of a nullable column. After DROP DEFAULT, MySQL would demand a value. */
     public void removeDefault(Handle handle, TableName table, TableColumn column) {
-        execute(
-                handle,
-                "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + dialect.quote(column.name())
-                        + " SET DEFAULT NULL");
+        execute(handle, alter(table, column.name()) + " SET DEFAULT NULL");
+    }
+
+    protected String alter(TableName table, String column) {
+        return "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + dialect.quote(column);
     }
 
     /** Returns the end of the statement for an index that serves {@link Dialect#isSame}, and refuses no value. */

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.definition;
 
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
-import dev.millrace.connector.jdbc.h2.H2Engine;
 import dev.millrace.rows.type.ValueType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -70,7 +69,7 @@ public record PlainDefault(@Nullable String text, boolean isDay) {
         Object value =
                 switch (type) {
                     case STRING, UUID -> text;
-                    case JSON -> engine instanceof H2Engine ? null : text; // H2 would make a JSON string of it.
+                    case JSON -> engine.takesJsonDefaults() ? text : null;
 
                     case BOOLEAN ->
                         text.matches("(?i)[01tf]|true|false") ? (Object) text.matches("(?i)1|t|true") : null;

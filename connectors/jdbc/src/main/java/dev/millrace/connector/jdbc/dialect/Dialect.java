@@ -1,28 +1,15 @@
 package dev.millrace.connector.jdbc.dialect;
 
 import dev.millrace.connector.jdbc.definition.Engine;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sink.row.BulkWriter;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.rows.ValueException;
-import dev.millrace.rows.connect.ConnectValues;
-import dev.millrace.rows.connect.JsonWriter;
-import dev.millrace.rows.connect.ValueText;
-import dev.millrace.rows.value.Numbers;
-import dev.millrace.rows.value.Times;
+import dev.millrace.rows.Printable;
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.temporal.Temporal;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,31 +46,28 @@ public interface Dialect {
     /** Returns the way to read rows. */
     SourceDialect reading();
 
-    /** Returns the drivers' classes; the first that is there is used. */
-    List<String> drivers();
-
-    /**
-     * The driver's URL and properties, in addition to {@code connection.user} and {@code connection.password}.
-     *
-     * @param durable whether a commit must be in the file of an embedded database when it returns; the URL may override it
-     */
-    record Access(String url, Map<String, String> properties, boolean durable) {}
-
-    /**
-     * Limits waits, and moves a password from the URL, which drivers put into messages, to the properties.
-     *
-     * @param zone of the session, which converts text and dates to moments
-     * @param admin whether settings that need an administrator's rights are required; otherwise they are optional
-     */
-    Access access(String url, ZoneId zone, boolean admin);
-
-    /** Returns statements that set up a new connection where neither URL nor properties can. */
-    default List<String> setUp(ZoneId zone) {
-        return List.of();
+    /** Returns a new writer for one task. The default leaves all rows to the driver's batches. */
+    default BulkWriter bulkWriter() {
+        return (connection, rows) -> false;
     }
 
-    /** Returns statements that let the server end this session when it stays idle in a transaction. */
-    default List<String> limitIdleTransactions(int timeoutMs) {
+    /** Opens a connection whose waits are limited. A password moves from the URL, which drivers put into messages, to the properties. */
+    Connection connect(Login login) throws SQLException;
+
+    /**
+     * Returns the idle time after which a connection is closed, because it keeps other processes from the database's file; 0 if it stays
+     * open. With such a time, tasks wait for a {@link FailureKind#LOCKED_FILE} without a limit.
+     */
+    default long releaseAfterMs(String url) {
+        return 0;
+    }
+
+    /**
+     * Returns statements that set up a new connection where neither URL nor properties can.
+     *
+     * @param idleTimeoutMs after which the server ends a session that is idle in a transaction; 0 for no limit
+     */
+    default List<String> setUp(ZoneId zone, int idleTimeoutMs) {
         return List.of();
     }
 
@@ -115,25 +99,25 @@ public interface Dialect {
     }
 
     /** Returns the URL without the part that may contain a password. */
-    String shown(String url);
+    default String shown(String url) {
+        return Printable.line(UrlSettings.of(url, true).database());
+    }
+
+    /** Returns whether a URL chooses the schema of new tables. */
+    default boolean namesSchema(String url) {
+        return false;
+    }
 
     /** Returns the name of a setting in the URL that can run code or open files, or null. */
     @Nullable
     String runningCode(String url);
 
+    /** Does the same for a property of the driver. */
+    default @Nullable String runningCode(String property, String value) {
+        return runningCode("?" + property + "=" + value);
+    }
+
     SqlTypes types();
-
-    /**
-     * Returns a query for a table's columns in their order, with the parts of {@link TableColumn} and the type as its
-     * declaration. The parameters are the table's schema or null, and its name. Drivers tell too little about types.
-     */
-    String columnsQuery();
-
-    /**
-     * Returns a query for all foreign keys, with a row for each column in the key's order: a name that tells the keys apart;
-     * schema, table and column of the child; the same of the parent; and the two flags of {@link ForeignKey}.
-     */
-    String foreignKeysQuery();
 
     /** Returns a statement that moves the checks of deferrable keys to the end of its transaction, or null. */
     default @Nullable String deferChecks() {
@@ -165,9 +149,15 @@ public interface Dialect {
                 + (changes.isEmpty() ? "NOTHING" : "UPDATE SET " + changes);
     }
 
-    /** Returns whether an upsert adds a row each time, without an error, when the table has no unique key. */
-    default boolean upsertsWithoutKey() {
-        return false;
+    /** The outcomes of an upsert into a table that has no unique key on its columns. */
+    enum KeylessUpsert {
+        FAILS,
+        FINDS_THE_ROW,
+        ADDS_A_ROW
+    }
+
+    default KeylessUpsert keylessUpsert() {
+        return KeylessUpsert.FAILS;
     }
 
     /** Returns whether ALTER TABLE is known to leave a transaction open. */
@@ -180,47 +170,13 @@ public interface Dialect {
         return false;
     }
 
-    /** Returns whether an upsert that the driver sends for many rows at once fails when two have the same key. */
+    /** Returns whether an upsert of many rows, by the driver or the {@link BulkWriter}, must get only the last row of each key. */
     default boolean upsertsKeyOnce() {
         return false;
     }
 
-    /** Returns whether a retry may help: the connection broke, a lock was not free, the server is busy. */
-    boolean isTransient(SQLException failure);
-
-    /** Returns whether the driver may be wrong about its open transaction after this failure. */
-    default boolean spoilsConnection(SQLException failure) {
-        return false;
-    }
-
-    /** Returns whether the database undid the transaction for the sake of another one, so that it can run again at once. */
-    default boolean isConflict(SQLException failure) {
-        return String.valueOf(failure.getSQLState()).startsWith("40");
-    }
-
-    /**
-     * Returns whether only this record can't be written: SQLSTATE classes 22, data exception, and 23, constraint violation.
-     * All other classes concern the database.
-     */
-    default boolean isOfRecord(SQLException failure) {
-        String state = String.valueOf(failure.getSQLState());
-        return state.startsWith("22") || state.startsWith("23");
-    }
-
-    /** Returns whether a setting of {@link #access} needs administrator's rights that the user lacks. */
-    default boolean needsAdmin(SQLException failure) {
-        return false;
-    }
-
-    /** Returns whether a row with this key exists. */
-    boolean isDuplicateKey(SQLException failure);
-
-    /** Returns whether a row lacks its parent, or still has children. */
-    boolean isForeignKeyViolation(SQLException failure);
-
-    /** Returns whether a NOT NULL column has no value. */
-    default boolean isNullViolation(SQLException failure) {
-        return "23502".equals(failure.getSQLState());
+    default FailureKind kindOf(SQLException failure) {
+        return FailureKind.ofState(failure);
     }
 
     /**
@@ -270,13 +226,21 @@ public interface Dialect {
         return "DELETE FROM " + quote(table) + where(keys);
     }
 
-    /** Returns the statement that deletes one of the rows with a condition. */
-    default String deleteOne(TableName table, String condition) {
-        return "DELETE FROM " + quote(table) + " WHERE " + condition + " LIMIT 1";
+    /** Returns the statement that deletes one of the rows that meet a WHERE clause. */
+    default String deleteOne(TableName table, String where) {
+        return "DELETE FROM " + quote(table) + where + " LIMIT 1";
     }
 
     /** Returns the condition that a column has the very value of a parameter, whatever its collation takes for equal. */
-    String isSame(TableColumn column);
+    default String isSame(TableColumn column) {
+        return quote(column.name()) + " IS NOT DISTINCT FROM CAST(? AS "
+                + column.type().name() + ")";
+    }
+
+    /** Returns the conditions that find a row by a column outside its key. Each has the value as its parameter. */
+    default List<String> isValue(TableColumn column) {
+        return List.of(isSame(column));
+    }
 
     /** Returns the parts of an index on a key, which refuse no value. */
     default List<String> keyIndex(List<TableColumn> key) {
@@ -320,98 +284,17 @@ public interface Dialect {
                 + ")";
     }
 
-    /** Returns a query of one row, which tells for each of several keys whether the table has it. */
-    default String exists(TableName table, List<String> keys, int count) {
-        return "SELECT "
-                + String.join(
-                        ", ", Collections.nCopies(count, "EXISTS (SELECT 1 FROM " + quote(table) + where(keys) + ")"));
-    }
-
-    /**
-     * Returns a CREATE TABLE statement.
-     *
-     * @param keys the columns of the primary key, in its order
-     * @param zone in which default values that are moments are stored
-     */
-    default String createTable(TableName table, List<Column> columns, List<Column> keys, ZoneId zone)
-            throws ValueException {
-        StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS " + quote(table) + " (");
-        for (Column column : columns) {
-            sql.append(definition(column, keys, zone)).append(", ");
-        }
-        if (keys.isEmpty()) {
-            sql.setLength(sql.length() - 2);
-        } else {
-            sql.append("PRIMARY KEY (")
-                    .append(list(keys.stream().map(Column::name).toList()))
-                    .append(')');
-        }
-        return sql.append(')').append(tableOptions()).toString();
-    }
-
-    /** Returns the end of each CREATE TABLE statement. */
-    default String tableOptions() {
-        return "";
-    }
-
-    /** Returns an ALTER TABLE statement. */
-    default String addColumn(TableName table, Column column, ZoneId zone) throws ValueException {
-        return "ALTER TABLE " + quote(table) + " ADD COLUMN " + definition(column, List.of(), zone);
-    }
-
-    /** Returns a query whose second column is the table's definition, where {@link #allowNull} needs that; else null. */
-    default @Nullable String definitionQuery(TableName table) {
-        return null;
-    }
-
-    /** Returns a statement that removes NOT NULL from a column. */
-    default String allowNull(TableName table, String column, String tableDefinition) {
-        return "ALTER TABLE " + quote(table) + " ALTER COLUMN " + quote(column) + " DROP NOT NULL";
-    }
-
-    /**
-     * Returns a column's definition. A required field with a default fills the existing rows, as a reader of the record's
-     * schema would.
-     */
-    private String definition(Column column, List<Column> keys, ZoneId zone) throws ValueException {
-        String type = types().declaration(column, keys);
-        String definition = quote(column.name()) + " " + type;
-        if (column.nullable()) {
-            return definition;
-        }
-        try {
-            Object value = defaultValue(column, type, zone);
-            return definition + (value == null ? "" : " DEFAULT " + types().literal(value)) + " NOT NULL";
-        } catch (ValueException e) {
-            throw e.in(column.name());
-        }
-    }
-
-    private static @Nullable Object defaultValue(Column column, String type, ZoneId zone) throws ValueException {
-        Object given = column.type().defaultValue();
-        if (ValueText.isNested(given)) {
-            return new JsonWriter(ValueText.COMPACT).text(column.type(), given);
-        }
-        Object value = ConnectValues.toJava(column.type(), given);
-        if (value instanceof Instant || value instanceof LocalDateTime) {
-            return SqlText.of(Times.toLocalTimestamp(value, zone));
-        }
-        if (value instanceof Duration) {
-            return type.equals("INTERVAL") ? value : given;
-        }
-        boolean isText = value instanceof Temporal || (value instanceof Number && Numbers.notFinite(value) != null);
-        return isText && value != null ? ValueText.plain(ZoneOffset.UTC).of(null, value) : value;
-    }
-
     static List<String> names(List<TableColumn> columns) {
         return columns.stream().map(TableColumn::name).toList();
     }
 
-    private String list(List<String> names) {
+    /** Returns quoted names with commas between them. */
+    default String list(List<String> names) {
         return names.stream().map(this::quote).collect(Collectors.joining(", "));
     }
 
-    private String where(List<String> keys) {
+    /** Returns a WHERE clause with a parameter for each column. */
+    default String where(List<String> keys) {
         return " WHERE " + keys.stream().map(name -> quote(name) + " = ?").collect(Collectors.joining(" AND "));
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.dialect;
 
+import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.rows.ValueException;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The column types of one kind of database: their declarations, and the values that its driver takes for them. */
 public interface SqlTypes {
 
-    /** Returns the type of an existing column from its declaration in {@link Dialect#columnsQuery}. */
+    /** Returns the type of an existing column from its declaration in {@link Engine#columnsQuery}. */
     ColumnType existing(String declaration);
 
     /**
@@ -43,6 +44,26 @@ public interface SqlTypes {
 
     default boolean keepsNegativeZero() {
         return false;
+    }
+
+    /** Returns the text that an enum will hold for a label; null if a cast tells it. */
+    default @Nullable String storedLabel(ColumnType type, String text) {
+        return null;
+    }
+
+    /** Returns a parameter that finds exactly the value whose text a query has returned. */
+    default Object ofText(ColumnType column, String text) {
+        return text;
+    }
+
+    /** Returns whether the driver reports any column as JDBC's NUMERIC, the only type that Confluent's source maps. */
+    default boolean hasNumeric() {
+        return true;
+    }
+
+    /** Returns whether a column holds only values of its declared type. */
+    default boolean enforcesTypes() {
+        return true;
     }
 
     /** How a database takes the text of a date or timestamp that is not in the form of ISO 8601. */

@@ -2,6 +2,9 @@ package dev.millrace.connector.jdbc.dialect;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,10 +71,10 @@ public record UrlSettings(String database, Map<String, String> credentials, List
     }
 
     /**
-     * Returns access with these properties where the URL does not set them. User and password move from the URL to the
+     * Connects with these properties where the URL does not set them. User and password move from the URL to the
      * properties, since drivers log URLs.
      */
-    public Dialect.Access access(Map<String, String> properties) {
+    public Connection connect(Login login, Driver driver, Map<String, String> properties) throws SQLException {
         Map<String, String> all = new HashMap<>(properties);
         all.putAll(credentials);
         for (Setting setting : settings) {
@@ -84,7 +87,7 @@ public record UrlSettings(String database, Map<String, String> credentials, List
                 .filter(setting -> !isCredential(setting))
                 .map(Setting::written)
                 .collect(Collectors.joining("&"));
-        return new Dialect.Access(kept.isEmpty() ? database : database + "?" + kept, all, false);
+        return login.open(driver, kept.isEmpty() ? database : database + "?" + kept, all);
     }
 
     private static boolean isCredential(Setting setting) {

@@ -5,7 +5,7 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 
 /** Configures an H2 database in this process where SQL can't. */
-public final class EmbeddedH2 {
+final class EmbeddedH2 {
 
     private EmbeddedH2() {}
 
@@ -14,7 +14,7 @@ public final class EmbeddedH2 {
      * then. {@code SET WRITE_DELAY 0}, which H2 also derives from the URL's setting, needs administrator's rights and stays
      * in the user's database. Has no effect on other databases.
      */
-    public static void writeCommitsAtOnce(Connection connection) {
+    static void writeCommitsAtOnce(Connection connection) {
         if (connection instanceof JdbcConnection h2 && h2.getSession() instanceof SessionLocal session) {
             session.getDatabase().setWriteDelay(0);
         }

@@ -2,21 +2,23 @@ package dev.millrace.connector.jdbc.h2;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.Login;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +31,16 @@ public final class H2Dialect implements Dialect {
     private static final int DATABASE_ALREADY_OPEN = 90020;
     private static final int WRONG_USER_OR_PASSWORD = 28000;
     private static final int DATABASE_NOT_FOUND = 90146;
-    private static final int DUPLICATE_KEY = 23505;
-    private static final Set<Integer> FOREIGN_KEY = Set.of(23503, 23506);
     private static final int ADMIN_RIGHTS_REQUIRED = 90040;
     private static final int URL_FORMAT = 90046;
     private static final int IMPLICIT_PATH = 90011;
     /**
-     * Lock timeout, deadlock, concurrent update, broken connection, closed or closing database, failed input or output (a
+     * Lock timeout, concurrent update, broken connection, closed or closing database, failed input or output (a
      * full disk), and a file that is open elsewhere: after a crash, H2 takes the file for open until its lock file is some
      * seconds old.
      */
     private static final Set<Integer> TRANSIENT =
-            Set.of(50200, 40001, 90131, 90067, 90098, 90121, 90028, 90031, DATABASE_ALREADY_OPEN);
+            Set.of(50200, 90131, 90067, 90098, 90121, 90028, 90031, DATABASE_ALREADY_OPEN);
 
     private static final String PASSWORD = "PASSWORD";
 
@@ -59,21 +59,16 @@ public final class H2Dialect implements Dialect {
         return new H2SourceDialect();
     }
 
-    @Override
-    public List<String> drivers() {
-        return List.of("org.h2.Driver");
-    }
-
     /**
      * Turns off TRACE_LEVEL_FILE. Failures are thrown and logged by their catcher; embedded, H2 would also write them to a
      * file beside the database, or a stack trace to standard error.
      */
     @Override
-    public Access access(String url, ZoneId zone, boolean admin) {
-        H2Url parts = H2Url.of(url);
+    public Connection connect(Login login) throws SQLException {
+        H2Url parts = H2Url.of(login.url());
         Map<String, String> properties = new HashMap<>();
         properties.put("LOCK_TIMEOUT", String.valueOf(LOCK_TIMEOUT_MS));
-        properties.put("TIME ZONE", zone.getId());
+        properties.put("TIME ZONE", login.zone().getId());
         if (isEmbedded(parts)) {
             properties.put("TRACE_LEVEL_FILE", "0");
             // H2's shutdown hook would close the database under tasks that are still stopping. AUTO_SERVER needs the
@@ -82,17 +77,31 @@ public final class H2Dialect implements Dialect {
                 properties.put("DB_CLOSE_ON_EXIT", "FALSE");
             }
         }
-        if (!admin) {
-            // H2 checks the names before it connects. They are known to be right here, so only missing rights are
-            // ignored.
-            properties.put("IGNORE_UNKNOWN_SETTINGS", "TRUE");
-        }
+
         parts.settings().forEach(setting -> properties.remove(setting.name()));
         String password = parts.value(PASSWORD);
         if (password != null) {
             properties.put(PASSWORD.toLowerCase(Locale.ROOT), password);
         }
-        return new Access(parts.without(PASSWORD), properties, parts.value("WRITE_DELAY") == null);
+        Connection opened = open(login, parts.without(PASSWORD), properties);
+        if (parts.value("WRITE_DELAY") == null) {
+            EmbeddedH2.writeCommitsAtOnce(opened);
+        }
+        return opened;
+    }
+
+    private static Connection open(Login login, String url, Map<String, String> properties) throws SQLException {
+        Driver driver = login.driver("org.h2.Driver");
+        try {
+            return login.open(driver, url, properties);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != ADMIN_RIGHTS_REQUIRED) {
+                throw e;
+            }
+            // H2 has checked the names before, so this ignores only the settings that need an administrator.
+            properties.put("IGNORE_UNKNOWN_SETTINGS", "TRUE");
+            return login.open(driver, url, properties);
+        }
     }
 
     private static boolean isEmbedded(H2Url url) {
@@ -131,34 +140,18 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
+    public @Nullable String runningCode(String property, String value) {
+        return runningCode(";" + property + "=" + value);
+    }
+
+    @Override
+    public boolean namesSchema(String url) {
+        return H2Url.of(url).value("SCHEMA") != null;
+    }
+
+    @Override
     public SqlTypes types() {
         return H2Types.INSTANCE;
-    }
-
-    /** KEY_COLUMN_USAGE keeps the former name of a renamed column. */
-    @Override
-    public String columnsQuery() {
-        return """
-                SELECT C.COLUMN_NAME, DATA_TYPE_SQL(C.TABLE_SCHEMA, C.TABLE_NAME, 'TABLE', C.DTD_IDENTIFIER), C.IS_NULLABLE = 'YES',
-                  C.COLUMN_DEFAULT IS NOT NULL OR C.IS_IDENTITY = 'YES', C.IS_GENERATED = 'ALWAYS', C.IDENTITY_GENERATION = 'ALWAYS',
-                  C.COLUMN_NAME IN (
-                    SELECT K.COLUMN_NAME FROM INFORMATION_SCHEMA.INDEXES I JOIN INFORMATION_SCHEMA.INDEX_COLUMNS K
-                      ON K.TABLE_SCHEMA = ?1 AND K.TABLE_NAME = ?2 AND K.INDEX_NAME = I.INDEX_NAME
-                    WHERE I.TABLE_SCHEMA = ?1 AND I.TABLE_NAME = ?2 AND I.INDEX_TYPE_NAME = 'PRIMARY KEY')
-                FROM INFORMATION_SCHEMA.COLUMNS C WHERE C.TABLE_SCHEMA = ?1 AND C.TABLE_NAME = ?2 ORDER BY C.ORDINAL_POSITION""";
-    }
-
-    @Override
-    public String foreignKeysQuery() {
-        return """
-                SELECT CONCAT(R.CONSTRAINT_SCHEMA, ' ', R.CONSTRAINT_NAME), C.TABLE_SCHEMA, C.TABLE_NAME, C.COLUMN_NAME,
-                  P.TABLE_SCHEMA, P.TABLE_NAME, P.COLUMN_NAME, FALSE, R.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
-                FROM INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS R
-                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE C
-                  ON C.CONSTRAINT_SCHEMA = R.CONSTRAINT_SCHEMA AND C.CONSTRAINT_NAME = R.CONSTRAINT_NAME
-                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE P ON P.CONSTRAINT_SCHEMA = R.UNIQUE_CONSTRAINT_SCHEMA
-                  AND P.CONSTRAINT_NAME = R.UNIQUE_CONSTRAINT_NAME AND P.ORDINAL_POSITION = C.POSITION_IN_UNIQUE_CONSTRAINT
-                ORDER BY C.ORDINAL_POSITION""";
     }
 
     @Override
@@ -170,7 +163,7 @@ public final class H2Dialect implements Dialect {
     @Override
     public String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
         List<TableColumn> all = Stream.concat(keys.stream(), others.stream()).toList();
-        String columns = all.stream().map(column -> quote(column.name())).collect(Collectors.joining(", "));
+        String columns = list(Dialect.names(all));
         List<String> values = new ArrayList<>();
         List<String> matches = new ArrayList<>();
         List<String> changes = new ArrayList<>();
@@ -182,7 +175,7 @@ public final class H2Dialect implements Dialect {
         }
         if (all.stream().noneMatch(TableColumn::identity)) {
             return "MERGE INTO " + quote(table) + " (" + columns + ") KEY ("
-                    + keys.stream().map(key -> quote(key.name())).collect(Collectors.joining(", ")) + ") VALUES ("
+                    + list(Dialect.names(keys)) + ") VALUES ("
                     + String.join(", ", values) + ")";
         }
         return "MERGE INTO " + quote(table) + " USING DUAL ON " + String.join(" AND ", matches)
@@ -192,8 +185,8 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
-    public boolean isForeignKeyViolation(SQLException failure) {
-        return FOREIGN_KEY.contains(failure.getErrorCode());
+    public KeylessUpsert keylessUpsert() {
+        return KeylessUpsert.FINDS_THE_ROW;
     }
 
     /** Seen in 2.4.240 with plain JDBC, as soon as two connections add a column while others insert. */
@@ -203,19 +196,8 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
-    public boolean isTransient(SQLException failure) {
-        String state = String.valueOf(failure.getSQLState());
-        return TRANSIENT.contains(failure.getErrorCode()) || state.startsWith("08");
-    }
-
-    @Override
-    public boolean needsAdmin(SQLException failure) {
-        return failure.getErrorCode() == ADMIN_RIGHTS_REQUIRED;
-    }
-
-    @Override
-    public boolean isDuplicateKey(SQLException failure) {
-        return failure.getErrorCode() == DUPLICATE_KEY;
+    public FailureKind kindOf(SQLException failure) {
+        return TRANSIENT.contains(failure.getErrorCode()) ? FailureKind.TRANSIENT : FailureKind.ofState(failure);
     }
 
     @Override
@@ -239,8 +221,7 @@ public final class H2Dialect implements Dialect {
     public String isSame(TableColumn column) {
         return column.type().kind() == ColumnType.Kind.TEXT
                 ? "STRINGTOUTF8(" + quote(column.name()) + ") = STRINGTOUTF8(?)"
-                : quote(column.name()) + " IS NOT DISTINCT FROM CAST(? AS "
-                        + column.type().name() + ")";
+                : Dialect.super.isSame(column);
     }
 
     /** The hidden column is a keyword. */

@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
@@ -20,7 +19,7 @@ import java.util.UUID;
 import org.jdbi.v3.core.Handle;
 
 /** The catalog of H2. A column of a domain has the domain's type. */
-public final class H2Engine extends Engine {
+final class H2Engine extends Engine {
 
     private static final String COLUMNS = """
             SELECT COLUMN_NAME, DATA_TYPE_SQL(TABLE_SCHEMA, TABLE_NAME, 'TABLE', DTD_IDENTIFIER),
@@ -60,6 +59,32 @@ public final class H2Engine extends Engine {
 
     H2Engine(Dialect dialect) {
         super(dialect, new SqlTokens.Syntax("'\"`", false));
+    }
+
+    /** KEY_COLUMN_USAGE keeps the former name of a renamed column. */
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT C.COLUMN_NAME, DATA_TYPE_SQL(C.TABLE_SCHEMA, C.TABLE_NAME, 'TABLE', C.DTD_IDENTIFIER), C.IS_NULLABLE = 'YES',
+                  C.COLUMN_DEFAULT IS NOT NULL OR C.IS_IDENTITY = 'YES', C.IS_GENERATED = 'ALWAYS', C.IDENTITY_GENERATION = 'ALWAYS',
+                  C.COLUMN_NAME IN (
+                    SELECT K.COLUMN_NAME FROM INFORMATION_SCHEMA.INDEXES I JOIN INFORMATION_SCHEMA.INDEX_COLUMNS K
+                      ON K.TABLE_SCHEMA = ?1 AND K.TABLE_NAME = ?2 AND K.INDEX_NAME = I.INDEX_NAME
+                    WHERE I.TABLE_SCHEMA = ?1 AND I.TABLE_NAME = ?2 AND I.INDEX_TYPE_NAME = 'PRIMARY KEY')
+                FROM INFORMATION_SCHEMA.COLUMNS C WHERE C.TABLE_SCHEMA = ?1 AND C.TABLE_NAME = ?2 ORDER BY C.ORDINAL_POSITION""";
+    }
+
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT CONCAT(R.CONSTRAINT_SCHEMA, ' ', R.CONSTRAINT_NAME), C.TABLE_SCHEMA, C.TABLE_NAME, C.COLUMN_NAME,
+                  P.TABLE_SCHEMA, P.TABLE_NAME, P.COLUMN_NAME, FALSE, R.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
+                FROM INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS R
+                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE C
+                  ON C.CONSTRAINT_SCHEMA = R.CONSTRAINT_SCHEMA AND C.CONSTRAINT_NAME = R.CONSTRAINT_NAME
+                JOIN INFORMATION_SCHEMA.KEY_COLUMN_USAGE P ON P.CONSTRAINT_SCHEMA = R.UNIQUE_CONSTRAINT_SCHEMA
+                  AND P.CONSTRAINT_NAME = R.UNIQUE_CONSTRAINT_NAME AND P.ORDINAL_POSITION = C.POSITION_IN_UNIQUE_CONSTRAINT
+                ORDER BY C.ORDINAL_POSITION""";
     }
 
     @Override
@@ -113,6 +138,12 @@ public final class H2Engine extends Engine {
         return "PUBLIC";
     }
 
+    /** The mode for PostgreSQL's clients adds its catalog. */
+    @Override
+    public Set<String> systemSchemas() {
+        return Set.of("information_schema", "pg_catalog");
+    }
+
     /** A database may fold its names to lower case. */
     @Override
     protected String unlessUsual(String schema) {
@@ -147,12 +178,9 @@ public final class H2Engine extends Engine {
         }
     }
 
+    /** H2 would make a JSON string of the text. */
     @Override
-    public void widen(Handle handle, TableName table, TableColumn column, String type) {
-        execute(handle, alter(table, column.name()) + " SET DATA TYPE " + type);
-    }
-
-    private String alter(TableName table, String column) {
-        return "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + dialect.quote(column);
+    public boolean takesJsonDefaults() {
+        return false;
     }
 }

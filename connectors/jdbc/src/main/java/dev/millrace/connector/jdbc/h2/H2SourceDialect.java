@@ -1,10 +1,10 @@
 package dev.millrace.connector.jdbc.h2;
 
-import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;

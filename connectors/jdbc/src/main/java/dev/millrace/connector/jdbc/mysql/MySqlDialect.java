@@ -2,13 +2,16 @@ package dev.millrace.connector.jdbc.mysql;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.Login;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.UrlSettings;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -53,23 +56,20 @@ public final class MySqlDialect implements Dialect {
             "trustcertificatekeystoreurl");
 
     /**
-     * Errors that may be over soon: locks, deadlocks and conflicts, too many connections, a server that stops or is
+     * Errors that may be over soon: locks, too many connections, a server that stops or is
      * read-only, a full disk, a statement that was cancelled.
      */
     private static final Set<Integer> TRANSIENT = Set.of(
-            1020, 1021, 1040, 1041, 1053, 1114, 1203, 1205, 1206, 1213, 1226, 1290, 1317, 1614, 1836, 1927, 1969, 2006,
-            2013, 3024, 3101, 3572, 4031);
+            1021, 1040, 1041, 1053, 1114, 1203, 1205, 1206, 1226, 1290, 1317, 1614, 1836, 1927, 1969, 2006, 2013, 3024,
+            3101, 3572, 4031);
 
     /**
      * Errors outside the classes 22 and 23 that concern one record: a value that its column can't take, a row or packet
-     * that is too large, a check constraint, a partition or a view that refuses the row.
+     * that is too large, a partition or a view that refuses the row.
      */
     private static final Set<Integer> OF_RECORD =
-            Set.of(1118, 1153, 1242, 1264, 1265, 1292, 1364, 1366, 1369, 1406, 1411, 1416, 1525, 1526, 3819, 4025);
+            Set.of(1118, 1153, 1264, 1265, 1292, 1366, 1369, 1406, 1411, 1416, 1525, 1526);
 
-    private static final Set<Integer> FOREIGN_KEY = Set.of(1216, 1217, 1451, 1452);
-    private static final Set<Integer> NULL = Set.of(1048, 1364);
-    private static final int DUPLICATE_KEY = 1062;
     private static final int SEVERAL_ROWS = 1242;
     private static final int ACCESS_DENIED = 1045;
     private static final int NO_DATABASE = 1049;
@@ -99,29 +99,21 @@ public final class MySqlDialect implements Dialect {
         return new MySqlSourceDialect();
     }
 
-    /** MySQL's own driver, if the user has added it to the plugin, else MariaDB's, which speaks to both. */
+    /** Uses MySQL's own driver if the user has added it to the plugin, else MariaDB's, which speaks to both. */
     @Override
-    public List<String> drivers() {
-        return List.of("com.mysql.cj.jdbc.Driver", "org.mariadb.jdbc.Driver");
-    }
-
-    @Override
-    public Access access(String url, ZoneId zone, boolean admin) {
+    public Connection connect(Login login) throws SQLException {
+        String url = login.url();
         boolean mySql = url.startsWith("jdbc:mysql:");
-        Access access = UrlSettings.of(url, mySql)
-                .access(Map.of(
-                        "useBulkStmts", "true",
-                        "rewriteBatchedStatements", "true",
-                        "tcpKeepAlive", "true",
-                        "connectTimeout", "10000",
-                        "socketTimeout", "300000"));
         // Without it, MariaDB's driver leaves these URLs to MySQL's.
-        return mySql
-                ? new Access(
-                        access.url() + (access.url().contains("?") ? "&" : "?") + "permitMysqlScheme=true",
-                        access.properties(),
-                        false)
-                : access;
+        String permission = mySql ? (url.contains("?") ? "&" : "?") + "permitMysqlScheme=true" : "";
+        Map<String, String> properties = Map.of(
+                "useBulkStmts", "true",
+                "rewriteBatchedStatements", "true",
+                "tcpKeepAlive", "true",
+                "connectTimeout", "10000",
+                "socketTimeout", "300000");
+        return UrlSettings.of(url + permission, mySql)
+                .connect(login, login.driver("com.mysql.cj.jdbc.Driver", "org.mariadb.jdbc.Driver"), properties);
     }
 
     /**
@@ -129,30 +121,19 @@ public final class MySqlDialect implements Dialect {
      * don't fit instead of changing them.
      */
     @Override
-    public List<String> setUp(ZoneId zone) {
+    public List<String> setUp(ZoneId zone, int idleTimeoutMs) {
+        // Only MariaDB 10.3 and later read the comment. MySQL has no such limit.
+        String limit = " /*M!100300 , idle_transaction_timeout = " + (idleTimeoutMs + 999L) / 1_000 + " */";
         return List.of("SET SESSION time_zone = '+00:00', innodb_lock_wait_timeout = 4, sql_mode ="
                 + " CONCAT(REPLACE(REPLACE(REPLACE(REPLACE(@@sql_mode, 'NO_BACKSLASH_ESCAPES', ''), 'EMPTY_STRING_IS_NULL', ''),"
                 + " 'NO_ZERO_DATE', ''), 'NO_ZERO_IN_DATE', ''),"
-                + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
+                + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')" + (idleTimeoutMs > 0 ? limit : ""));
     }
 
     /** A bulk statement has one count for all its rows, which the driver does not pass on. */
     @Override
     public boolean countsRowsOfBatches() {
         return false;
-    }
-
-    /** Only MariaDB 10.3 and later read the comment. MySQL has no such limit, and refuses an empty statement. */
-    @Override
-    public List<String> limitIdleTransactions(int timeoutMs) {
-        long seconds = (timeoutMs + 999L) / 1_000;
-        return List.of(
-                "SET SESSION wait_timeout = @@wait_timeout /*M!100300 , idle_transaction_timeout = " + seconds + " */");
-    }
-
-    @Override
-    public String shown(String url) {
-        return Printable.line(UrlSettings.of(url, true).database());
     }
 
     @Override
@@ -178,52 +159,8 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public String columnsQuery() {
-        return """
-                SELECT COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE = 'YES', COLUMN_DEFAULT IS NOT NULL OR EXTRA LIKE '%auto_increment%',
-                  EXTRA LIKE '%VIRTUAL%' OR EXTRA LIKE '%STORED%' OR EXTRA LIKE '%PERSISTENT%', FALSE, COLUMN_KEY = 'PRI'
-                FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""";
-    }
-
-    @Override
-    public String foreignKeysQuery() {
-        return """
-                SELECT CONCAT_WS(' ', k.TABLE_SCHEMA, k.TABLE_NAME, k.CONSTRAINT_NAME), k.TABLE_SCHEMA, k.TABLE_NAME, k.COLUMN_NAME,
-                  k.REFERENCED_TABLE_SCHEMA, k.REFERENCED_TABLE_NAME, k.REFERENCED_COLUMN_NAME,
-                  FALSE, r.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
-                FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS r
-                  ON r.CONSTRAINT_SCHEMA = k.CONSTRAINT_SCHEMA AND r.TABLE_NAME = k.TABLE_NAME AND r.CONSTRAINT_NAME = k.CONSTRAINT_NAME
-                WHERE k.REFERENCED_TABLE_NAME IS NOT NULL ORDER BY k.ORDINAL_POSITION""";
-    }
-
-    @Override
     public String quote(String name) {
         return '`' + name.replace("`", "``") + '`';
-    }
-
-    /** Other engines have no transactions. */
-    @Override
-    public String tableOptions() {
-        return " ENGINE=InnoDB";
-    }
-
-    @Override
-    public String definitionQuery(TableName table) {
-        return "SHOW CREATE TABLE " + quote(table);
-    }
-
-    /** MODIFY drops each part of a column's definition that it does not repeat. */
-    @Override
-    public String allowNull(TableName table, String column, String tableDefinition) {
-        List<String> names = List.of(quote(column) + " ", Dialect.super.quote(column) + " ", column + " ");
-        String definition = tableDefinition
-                .lines()
-                .map(String::strip)
-                .filter(line -> names.stream().anyMatch(line::startsWith))
-                .findFirst()
-                .orElseThrow();
-        return "ALTER TABLE " + quote(table) + " MODIFY "
-                + definition.replaceFirst(",$", "").replaceFirst(" NOT NULL", " NULL");
     }
 
     /**
@@ -252,43 +189,26 @@ public final class MySqlDialect implements Dialect {
     }
 
     @Override
-    public boolean upsertsWithoutKey() {
-        return true;
+    public KeylessUpsert keylessUpsert() {
+        return KeylessUpsert.ADDS_A_ROW;
     }
 
     @Override
-    public boolean isForeignKeyViolation(SQLException failure) {
-        return FOREIGN_KEY.contains(failure.getErrorCode());
-    }
-
-    @Override
-    public boolean isNullViolation(SQLException failure) {
-        return NULL.contains(failure.getErrorCode());
-    }
-
-    @Override
-    public boolean isTransient(SQLException failure) {
-        String state = String.valueOf(failure.getSQLState());
-        return TRANSIENT.contains(failure.getErrorCode())
-                || state.startsWith("40")
-                || (state.startsWith("08") && !isOfRecord(failure));
-    }
-
-    @Override
-    public boolean isConflict(SQLException failure) {
-        return failure.getErrorCode() == 1213 || failure.getErrorCode() == 1020;
-    }
-
-    @Override
-    public boolean isOfRecord(SQLException failure) {
-        return Dialect.super.isOfRecord(failure)
-                || OF_RECORD.contains(failure.getErrorCode())
-                || String.valueOf(failure.getSQLState()).startsWith("45"); // SIGNAL in a trigger.
-    }
-
-    @Override
-    public boolean isDuplicateKey(SQLException failure) {
-        return failure.getErrorCode() == DUPLICATE_KEY;
+    public FailureKind kindOf(SQLException failure) {
+        int code = failure.getErrorCode();
+        FailureKind standard = FailureKind.ofState(failure);
+        // A trigger's SIGNAL has the class 45.
+        if (OF_RECORD.contains(code) || FailureKind.state(failure).startsWith("45")) {
+            return standard.isOfRecord() ? standard : FailureKind.ROW;
+        }
+        return switch (code) {
+            case 1020, 1213 -> FailureKind.CONFLICT;
+            case 1062 -> FailureKind.DUPLICATE_KEY;
+            case 1216, 1217, 1451, 1452 -> FailureKind.FOREIGN_KEY;
+            case 1048, 1364 -> FailureKind.NULL;
+            case SEVERAL_ROWS, 3819, 4025 -> FailureKind.CONSTRAINT;
+            default -> TRANSIENT.contains(code) ? FailureKind.TRANSIENT : standard;
+        };
     }
 
     @Override
@@ -329,6 +249,12 @@ public final class MySqlDialect implements Dialect {
             case JSON -> "JSON_EXTRACT(" + name + ", '$') = JSON_EXTRACT(?, '$')";
             default -> name + " = ?";
         };
+    }
+
+    /** Indexes serve no expression, so a text needs the plain comparison too. */
+    @Override
+    public List<String> isValue(TableColumn column) {
+        return isKey(column, false);
     }
 
     @Override

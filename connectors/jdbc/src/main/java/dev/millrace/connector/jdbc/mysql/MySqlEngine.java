@@ -11,7 +11,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
-import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +57,6 @@ final class MySqlEngine extends Engine {
     private static final Pattern PLAIN_DEFAULT =
             Pattern.compile("(?i)-?[\\d.]+|current_timestamp(\\(\\d?\\))?|0x\\p{XDigit}+|[bx]'\\w*'");
 
-    /** The error by which an upsert spares another row, and that of MySQL's checks. */
-    private static final Set<Integer> OF_CONSTRAINT = Set.of(1242, 3819);
-
     /** The column for decimals without a scale. Its zeros are no part of their values. */
     private static final String ANY_SCALE = "DECIMAL(65,30)";
 
@@ -68,6 +66,25 @@ final class MySqlEngine extends Engine {
 
     MySqlEngine(Dialect dialect) {
         super(dialect, new SqlTokens.Syntax("'\"`", true));
+    }
+
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE = 'YES', COLUMN_DEFAULT IS NOT NULL OR EXTRA LIKE '%auto_increment%',
+                  EXTRA LIKE '%VIRTUAL%' OR EXTRA LIKE '%STORED%' OR EXTRA LIKE '%PERSISTENT%', FALSE, COLUMN_KEY = 'PRI'
+                FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""";
+    }
+
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT CONCAT_WS(' ', k.TABLE_SCHEMA, k.TABLE_NAME, k.CONSTRAINT_NAME), k.TABLE_SCHEMA, k.TABLE_NAME, k.COLUMN_NAME,
+                  k.REFERENCED_TABLE_SCHEMA, k.REFERENCED_TABLE_NAME, k.REFERENCED_COLUMN_NAME,
+                  FALSE, r.DELETE_RULE IN ('RESTRICT', 'NO ACTION')
+                FROM information_schema.KEY_COLUMN_USAGE k JOIN information_schema.REFERENTIAL_CONSTRAINTS r
+                  ON r.CONSTRAINT_SCHEMA = k.CONSTRAINT_SCHEMA AND r.TABLE_NAME = k.TABLE_NAME AND r.CONSTRAINT_NAME = k.CONSTRAINT_NAME
+                WHERE k.REFERENCED_TABLE_NAME IS NOT NULL ORDER BY k.ORDINAL_POSITION""";
     }
 
     /** The parts of a CREATE TABLE statement. */
@@ -257,6 +274,12 @@ final class MySqlEngine extends Engine {
         return OPTIONS.matcher(sql).matches();
     }
 
+    /** Other engines have no transactions. */
+    @Override
+    public String tableOptions() {
+        return " ENGINE=InnoDB";
+    }
+
     /** Both servers have this collation, and it takes no two letters for one. */
     @Override
     public String plainOptions() {
@@ -344,45 +367,53 @@ final class MySqlEngine extends Engine {
         return "ALTER TABLE " + dialect.quote(table) + " DROP " + words + " " + dialect.quote(constraint.name());
     }
 
-    @Override
-    public boolean isOfConstraint(SQLException failure) {
-        return super.isOfConstraint(failure) || OF_CONSTRAINT.contains(failure.getErrorCode());
-    }
-
-    /** MODIFY replaces all of a column's definition. */
-    @Override
-    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+    /** Returns a column's name and definition. MODIFY drops each part of it that it does not repeat. */
+    private String shown(Handle handle, TableName table, String column) {
         for (String item : show(handle, table).items()) {
-            List<Token> tokens = SqlTokens.of(item, syntax);
-            if (tokens.get(0).name().equals(column.name())
-                    && !KEYS.contains(tokens.get(0).text())) {
-                Map<String, String> clauses = clauses(item, tokens);
-                boolean isText = type.matches("(?is)\\w*(CHAR|TEXT|ENUM|SET)\\b.*");
-                String collation =
-                        !isText || type.contains("CHARACTER SET") ? "" : joined(clauses, "CHARACTER", "COLLATE");
-                execute(
-                        handle,
-                        "ALTER TABLE " + dialect.quote(table) + " MODIFY " + dialect.quote(column.name()) + " " + type
-                                + " " + collation + " "
-                                + joined(
-                                        clauses,
-                                        "NOT",
-                                        "NULL",
-                                        "DEFAULT",
-                                        "ON",
-                                        "AUTO_INCREMENT",
-                                        "INVISIBLE",
-                                        "COMMENT",
-                                        "CHECK"));
+            Token first = SqlTokens.of(item, syntax).get(0);
+            if (first.name().equals(column) && !KEYS.contains(first.text())) {
+                return item;
             }
         }
+        throw new ConnectionException(new SQLTransientException("table " + table + " has just lost a column"));
+    }
+
+    @Override
+    public String allowNull(Handle handle, TableName table, String column) {
+        return "ALTER TABLE " + dialect.quote(table) + " MODIFY "
+                + shown(handle, table, column).replaceFirst(" NOT NULL", " NULL");
+    }
+
+    @Override
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        String name = dialect.quote(column.name());
+        String item = shown(handle, table, column.name());
+        Map<String, String> clauses = clauses(item, SqlTokens.of(item, syntax));
+        boolean isText = type.matches("(?is)\\w*(CHAR|TEXT|ENUM|SET)\\b.*");
+        String collation = !isText || type.contains("CHARACTER SET") ? "" : joined(clauses, "CHARACTER", "COLLATE");
+        String rest =
+                joined(clauses, "NOT", "NULL", "DEFAULT", "ON", "AUTO_INCREMENT", "INVISIBLE", "COMMENT", "CHECK");
+        execute(handle, String.join(" ", "ALTER TABLE", dialect.quote(table), "MODIFY", name, type, collation, rest));
         if (column.type().name().equals(ANY_SCALE)
                 && dialect.types().existing(type).kind() == ColumnType.Kind.TEXT) {
-            String name = dialect.quote(column.name());
-            execute(
-                    handle,
-                    "UPDATE " + dialect.quote(table) + " SET " + name
-                            + " = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM " + name + "))");
+            String trimmed = "TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM " + name + "))";
+            execute(handle, "UPDATE " + dialect.quote(table) + " SET " + name + " = " + trimmed);
         }
+    }
+
+    @Override
+    public Set<String> systemSchemas() {
+        return Set.of("information_schema", "mysql", "performance_schema", "sys");
+    }
+
+    /** MariaDB reports the type of such a column as longtext. */
+    @Override
+    public boolean keepsJsonText(String type) {
+        return !type.equals("json");
+    }
+
+    @Override
+    public String differsFromDefault(ColumnDefinition column, String constant) {
+        return "NOT (%1$s <=> DEFAULT(%1$s))".formatted(dialect.quote(column.name()));
     }
 }

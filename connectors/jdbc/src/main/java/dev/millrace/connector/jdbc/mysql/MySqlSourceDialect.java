@@ -1,13 +1,19 @@
 package dev.millrace.connector.jdbc.mysql;
 
-import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.source.dialect.LooseValues;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
-import dev.millrace.connector.jdbc.source.dialect.Survey;
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.dialect.LooseValues;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.Survey;
+import dev.millrace.connector.jdbc.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.mysql.log.MySqlLog;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -19,9 +25,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads MySQL and MariaDB. The session's time zone is UTC. */
@@ -248,5 +257,30 @@ final class MySqlSourceDialect implements SourceDialect {
     @Override
     public String rowEstimateQuery() {
         return "SELECT table_rows FROM information_schema.tables WHERE table_schema = ? AND table_name = ? AND table_rows IS NOT NULL";
+    }
+
+    /** MariaDB's driver fails on a result with MySQL's VECTOR, so a subquery turns that into bytes. */
+    @Override
+    public String readable(Database database, String table, Collection<TableColumn> columns) {
+        Predicate<TableColumn> isVector = column -> column.type().name().startsWith("VECTOR");
+        if (columns.stream().noneMatch(isVector)
+                || !database.call(handle -> handle.getConnection().getMetaData().getDatabaseProductName())
+                        .equals("MySQL")) {
+            return table;
+        }
+        return columns.stream()
+                .map(column -> (isVector.test(column) ? "CAST(%1$s AS BINARY) AS %1$s" : "%s")
+                        .formatted(database.dialect().quote(column.name())))
+                .collect(Collectors.joining(", ", "(SELECT ", " FROM " + table + ")"));
+    }
+
+    @Override
+    public boolean sortsAsItCompares(ColumnType declared) {
+        return declared.kind() != ColumnType.Kind.ENUM && declared.kind() != ColumnType.Kind.BITS;
+    }
+
+    @Override
+    public ChangeLog log(Session session, String mirror, String cluster) {
+        return new MySqlLog(session.database().config(), session, mirror);
     }
 }

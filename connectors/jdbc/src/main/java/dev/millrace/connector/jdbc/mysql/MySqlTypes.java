@@ -22,6 +22,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +171,36 @@ final class MySqlTypes implements SqlTypes {
     @Override
     public OtherTimeText otherTimeText() {
         return OtherTimeText.UTC;
+    }
+
+    /** MySQL takes the members of an ENUM or SET in any case and order, and can't cast to them. */
+    @Override
+    public String storedLabel(ColumnType type, String text) {
+        String declared = type.name();
+        Map<Integer, String> found = new TreeMap<>();
+        for (String member : declared.regionMatches(true, 0, "set", 0, 3) ? text.split(",", -1) : new String[] {text}) {
+            String quoted = "'" + member.stripTrailing() + "'";
+            int start = declared.indexOf(quoted);
+            for (int i = 0; start < 0 && i < declared.length(); i++) {
+                start = declared.regionMatches(true, i, quoted, 0, quoted.length()) ? i : start;
+            }
+            if (start < 0) {
+                return text;
+            }
+            found.put(start, declared.substring(start + 1, start + quoted.length() - 1));
+        }
+        return String.join(",", found.values());
+    }
+
+    /** The server may compare a number with text as floats, which would also meet its neighbours. */
+    @Override
+    public Object ofText(ColumnType column, String text) {
+        return Set.of(Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.BITS).contains(column.kind()) ? new BigDecimal(text) : text;
+    }
+
+    @Override
+    public boolean hasNumeric() {
+        return false;
     }
 
     @Override

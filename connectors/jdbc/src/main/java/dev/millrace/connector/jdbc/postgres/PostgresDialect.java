@@ -2,14 +2,19 @@ package dev.millrace.connector.jdbc.postgres;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.Login;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.UrlSettings;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.postgres.bulk.BulkStatements;
+import dev.millrace.connector.jdbc.sink.row.BulkWriter;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -45,22 +50,6 @@ public final class PostgresDialect implements Dialect {
             "xmlfactoryfactory",
             "loggerfile");
 
-    /**
-     * States that may be over soon: conflicts and deadlocks, too little disk or memory, too many connections, a lock that
-     * was not free, a server that starts, stops or is a read-only replica, a statement that was cancelled, failed input or
-     * output.
-     */
-    private static final Set<String> TRANSIENT =
-            Set.of("55P03", "55006", "57014", "57P01", "57P02", "57P03", "57P05", "25006", "25P03");
-
-    private static final Set<String> TRANSIENT_CLASSES = Set.of("08", "40", "53", "58");
-
-    /**
-     * States outside the classes 22 and 23 that concern one record: a value of a type that the column can't take, a trigger
-     * or view that refuses the row, a value too large for an index, and two rows with one key in an upsert.
-     */
-    private static final Set<String> OF_RECORD = Set.of("42804", "42846", "P0001", "44000", "54000", "21000");
-
     @Override
     public String name() {
         return "postgresql";
@@ -82,8 +71,8 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public List<String> drivers() {
-        return List.of("org.postgresql.Driver");
+    public BulkWriter bulkWriter() {
+        return new BulkStatements(this);
     }
 
     /**
@@ -91,19 +80,19 @@ public final class PostgresDialect implements Dialect {
      * column's type.
      */
     @Override
-    public Access access(String url, ZoneId zone, boolean admin) {
-        return UrlSettings.of(url, true)
-                .access(Map.of(
-                        "reWriteBatchedInserts", "true",
-                        "stringtype", "unspecified",
-                        "tcpKeepAlive", "true",
-                        "socketTimeout", "300",
-                        "ApplicationName", "millrace"));
+    public Connection connect(Login login) throws SQLException {
+        Map<String, String> properties = Map.of(
+                "reWriteBatchedInserts", "true",
+                "stringtype", "unspecified",
+                "tcpKeepAlive", "true",
+                "socketTimeout", "300",
+                "ApplicationName", "millrace");
+        return UrlSettings.of(login.url(), true).connect(login, login.driver("org.postgresql.Driver"), properties);
     }
 
     /** The driver sets the session's zone to the machine's. Poolers keep this setting for each of their clients. */
     @Override
-    public List<String> setUp(ZoneId zone) {
+    public List<String> setUp(ZoneId zone, int idleTimeoutMs) {
         // A name such as UTC+2 has the other sign there.
         String name = zone.getRules().isFixedOffset()
                 ? "INTERVAL '" + OFFSET.format(zone.getRules().getOffset(Instant.EPOCH)) + "' HOUR TO MINUTE"
@@ -143,8 +132,8 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public String shown(String url) {
-        return Printable.line(UrlSettings.of(url, true).database());
+    public boolean namesSchema(String url) {
+        return url.matches("(?is).*([?&](current)?schema=|search_path).*");
     }
 
     @Override
@@ -165,46 +154,6 @@ public final class PostgresDialect implements Dialect {
         return PostgresTypes.INSTANCE;
     }
 
-    /** Replaces domains with their types, in arrays too. Servers before version 12 lack the columns read as JSON. */
-    @Override
-    public String columnsQuery() {
-        return """
-                WITH RECURSIVE resolved (rel, num, typ, mod, suffix, depth) AS (
-                  SELECT a.attrelid, a.attnum, a.atttypid, a.atttypmod, CAST('' AS text), 0
-                  FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid JOIN pg_namespace n ON n.oid = c.relnamespace
-                  WHERE n.nspname = ? AND c.relname = ? AND a.attnum > 0 AND NOT a.attisdropped
-                  UNION ALL
-                  SELECT r.rel, r.num, CASE t.typtype WHEN 'd' THEN t.typbasetype ELSE t.typelem END,
-                    CASE t.typtype WHEN 'd' THEN t.typtypmod ELSE r.mod END,
-                    CASE t.typtype WHEN 'd' THEN r.suffix ELSE '[]' END, r.depth + 1
-                  FROM resolved r JOIN pg_type t ON t.oid = r.typ
-                  WHERE t.typtype = 'd' OR t.typcategory = 'A' AND left(t.typname, 1) = '_')
-                SELECT DISTINCT ON (r.num) a.attname, format_type(r.typ, r.mod) || r.suffix,
-                  NOT (a.attnotnull OR t.typnotnull), a.atthasdef OR to_jsonb(a) ->> 'attidentity' <> '',
-                  to_jsonb(a) ->> 'attgenerated' <> '', to_jsonb(a) ->> 'attidentity' = 'a',
-                  EXISTS (SELECT 1 FROM pg_constraint k WHERE k.conrelid = r.rel AND k.contype = 'p' AND r.num = ANY (k.conkey))
-                FROM resolved r JOIN pg_attribute a ON a.attrelid = r.rel AND a.attnum = r.num JOIN pg_type t ON t.oid = a.atttypid
-                ORDER BY r.num, r.depth DESC""";
-    }
-
-    /** The key of a partition counts for its table too. A key to a partitioned table counts once. */
-    @Override
-    public String foreignKeysQuery() {
-        return """
-                SELECT concat(k.oid, ' ', c.oid), cn.nspname, c.relname, ca.attname, pn.nspname, p.relname, pa.attname,
-                  k.condeferrable, k.confdeltype IN ('a', 'r')
-                FROM pg_constraint k CROSS JOIN unnest(k.conkey, k.confkey) WITH ORDINALITY AS part (child, parent, n)
-                JOIN pg_class c ON c.oid IN (k.conrelid, CAST(pg_partition_root(k.conrelid) AS oid))
-                JOIN pg_namespace cn ON cn.oid = c.relnamespace
-                JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = part.child
-                JOIN pg_class p ON p.oid = k.confrelid
-                JOIN pg_namespace pn ON pn.oid = p.relnamespace
-                JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = part.parent
-                WHERE k.contype = 'f'
-                  AND NOT EXISTS (SELECT 1 FROM pg_constraint o WHERE o.oid = k.conparentid AND o.confrelid <> k.confrelid)
-                ORDER BY part.n""";
-    }
-
     @Override
     public String deferChecks() {
         return "SET CONSTRAINTS ALL DEFERRED";
@@ -222,34 +171,24 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public boolean isTransient(SQLException failure) {
-        String state = state(failure);
-        return TRANSIENT.contains(state) || TRANSIENT_CLASSES.contains(state.substring(0, 2));
-    }
-
-    @Override
-    public boolean isOfRecord(SQLException failure) {
-        return Dialect.super.isOfRecord(failure) || OF_RECORD.contains(state(failure));
-    }
-
-    @Override
-    public boolean isDuplicateKey(SQLException failure) {
-        return state(failure).equals("23505");
-    }
-
-    @Override
-    public boolean isForeignKeyViolation(SQLException failure) {
-        return state(failure).equals("23503") || state(failure).equals("23001");
-    }
-
-    private static String state(SQLException failure) {
-        String state = failure.getSQLState();
-        return state == null || state.length() < 2 ? "HY000" : state;
+    public FailureKind kindOf(SQLException failure) {
+        String state = FailureKind.state(failure);
+        if (state.startsWith("53") || state.startsWith("58")) {
+            return FailureKind.TRANSIENT; // Too little disk, memory or connections, or failed input or output.
+        }
+        return switch (state) {
+            // A lock was not free, a statement was cancelled, or the server starts, stops or is a replica.
+            case "55P03", "55006", "57014", "57P01", "57P02", "57P03", "57P05", "25006", "25P03" ->
+                FailureKind.TRANSIENT;
+            // A value of another type or too large for an index, a trigger, a view, or one key twice in an upsert.
+            case "42804", "42846", "54000", "P0001", "44000", "21000" -> FailureKind.ROW;
+            default -> FailureKind.ofState(failure);
+        };
     }
 
     @Override
     public String explain(SQLException failure, String url) {
-        return switch (state(failure)) {
+        return switch (FailureKind.state(failure)) {
             case "28P01", "28000" -> "wrong user name or password for " + shown(url);
             case "3D000" -> "there is no database at " + shown(url) + "; create it first";
             case "42P10" -> NO_UNIQUE_KEY;
@@ -263,7 +202,7 @@ public final class PostgresDialect implements Dialect {
      */
     private static String message(SQLException failure) {
         String message = String.valueOf(failure.getMessage()).replaceFirst("^[A-Z]+: ", "");
-        if (state(failure).startsWith("22")) {
+        if (FailureKind.state(failure).startsWith("22")) {
             message = message.replaceFirst("(?s):? *[\"«»„“”].*[\"«»„“”]", "");
         }
         int end = message.indexOf('\n');
@@ -271,9 +210,9 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public String deleteOne(TableName table, String condition) {
-        return "WITH millrace_row AS (SELECT tableoid AS part, ctid AS place FROM " + quote(table) + " WHERE "
-                + condition + " LIMIT 1) DELETE FROM " + quote(table)
+    public String deleteOne(TableName table, String where) {
+        return "WITH millrace_row AS (SELECT tableoid AS part, ctid AS place FROM " + quote(table) + where
+                + " LIMIT 1) DELETE FROM " + quote(table)
                 + " WHERE ctid = (SELECT place FROM millrace_row) AND tableoid = (SELECT part FROM millrace_row)";
     }
 

@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -153,6 +154,55 @@ final class PostgresEngine extends Engine {
         super(dialect, new SqlTokens.Syntax("'\"", false));
     }
 
+    /** Replaces domains with their types, in arrays too. Servers before version 12 lack the columns read as JSON. */
+    @Override
+    public String columnsQuery() {
+        return """
+                WITH RECURSIVE resolved (rel, num, typ, mod, suffix, depth) AS (
+                  SELECT a.attrelid, a.attnum, a.atttypid, a.atttypmod, CAST('' AS text), 0
+                  FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+                  WHERE n.nspname = ? AND c.relname = ? AND a.attnum > 0 AND NOT a.attisdropped
+                  UNION ALL
+                  SELECT r.rel, r.num, CASE t.typtype WHEN 'd' THEN t.typbasetype ELSE t.typelem END,
+                    CASE t.typtype WHEN 'd' THEN t.typtypmod ELSE r.mod END,
+                    CASE t.typtype WHEN 'd' THEN r.suffix ELSE '[]' END, r.depth + 1
+                  FROM resolved r JOIN pg_type t ON t.oid = r.typ
+                  WHERE t.typtype = 'd' OR t.typcategory = 'A' AND left(t.typname, 1) = '_')
+                SELECT DISTINCT ON (r.num) a.attname, format_type(r.typ, r.mod) || r.suffix,
+                  NOT (a.attnotnull OR t.typnotnull), a.atthasdef OR to_jsonb(a) ->> 'attidentity' <> '',
+                  to_jsonb(a) ->> 'attgenerated' <> '', to_jsonb(a) ->> 'attidentity' = 'a',
+                  EXISTS (SELECT 1 FROM pg_constraint k WHERE k.conrelid = r.rel AND k.contype = 'p' AND r.num = ANY (k.conkey))
+                FROM resolved r JOIN pg_attribute a ON a.attrelid = r.rel AND a.attnum = r.num JOIN pg_type t ON t.oid = a.atttypid
+                ORDER BY r.num, r.depth DESC""";
+    }
+
+    /** The key of a partition counts for its table too. A key to a partitioned table counts once. */
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT concat(k.oid, ' ', c.oid), cn.nspname, c.relname, ca.attname, pn.nspname, p.relname, pa.attname,
+                  k.condeferrable, k.confdeltype IN ('a', 'r')
+                FROM pg_constraint k CROSS JOIN unnest(k.conkey, k.confkey) WITH ORDINALITY AS part (child, parent, n)
+                JOIN pg_class c ON c.oid IN (k.conrelid, CAST(pg_partition_root(k.conrelid) AS oid))
+                JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = part.child
+                JOIN pg_class p ON p.oid = k.confrelid
+                JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = part.parent
+                WHERE k.contype = 'f'
+                  AND NOT EXISTS (SELECT 1 FROM pg_constraint o WHERE o.oid = k.conparentid AND o.confrelid <> k.confrelid)
+                ORDER BY part.n""";
+    }
+
+    @Override
+    public String childTablesQuery() {
+        return """
+                SELECT cn.nspname, c.relname, pn.nspname, p.relname FROM pg_inherits i
+                JOIN pg_class c ON c.oid = i.inhrelid JOIN pg_namespace cn ON cn.oid = c.relnamespace
+                JOIN pg_class p ON p.oid = i.inhparent JOIN pg_namespace pn ON pn.oid = p.relnamespace
+                WHERE p.relkind IN ('r', 'p', 'f') AND c.relpersistence <> 't'""";
+    }
+
     @Override
     public Found read(Handle handle, TableName table, Omissions omissions) {
         String name = handle.select("SELECT ?::regclass::oid", dialect.quote(table))
@@ -255,6 +305,22 @@ final class PostgresEngine extends Engine {
         return "public";
     }
 
+    /** Servers that imitate Oracle or SQL Server have the schema sys. */
+    @Override
+    public Set<String> systemSchemas() {
+        return Set.of("information_schema", "pg_catalog", "sys");
+    }
+
+    @Override
+    public boolean isChunk(TableName child) {
+        return "_timescaledb_internal".equals(child.schema());
+    }
+
+    @Override
+    public boolean keepsJsonText(String type) {
+        return type.equals("json");
+    }
+
     /** A server that was restored from another's files has the same identifiers, and another start. */
     @Override
     public String databaseId(Handle handle) {
@@ -281,15 +347,11 @@ final class PostgresEngine extends Engine {
 
     @Override
     public Optional<String> lackedRightToCreate(Handle handle, TableName table) {
-        return handle.select(
-                        """
+        return handle.select("""
                         SELECT format('CREATE ON %s TO %I', coalesce('SCHEMA ' || quote_ident(nspname), 'DATABASE ' || quote_ident(current_database())), current_user)
                         FROM coalesce(nullif(?, ''), current_schema()) wanted LEFT JOIN pg_namespace n ON nspname = wanted
                         WHERE NOT coalesce(has_schema_privilege(n.oid, 'CREATE'), has_database_privilege(current_database(), 'CREATE'))
-                          AND (n.oid IS NOT NULL OR NOT EXISTS (SELECT 1 FROM pg_namespace WHERE nspname = lower(wanted)))""",
-                        table.parts().size() > 1
-                                ? table.parts().get(table.parts().size() - 2)
-                                : "")
+                          AND (n.oid IS NOT NULL OR NOT EXISTS (SELECT 1 FROM pg_namespace WHERE nspname = lower(wanted)))""", Objects.toString(table.schema(), ""))
                 .mapTo(String.class)
                 .findFirst();
     }
@@ -477,7 +539,7 @@ final class PostgresEngine extends Engine {
                     case FLOAT32, FLOAT64 -> viaText;
                     default -> toText || wanted == column.type().kind() ? "" : viaText;
                 };
-        String alter = "ALTER TABLE " + dialect.quote(table) + " ALTER COLUMN " + name;
+        String alter = alter(table, column.name());
         // USING does not convert the default.
         Optional<String> flag = column.type().kind() != ColumnType.Kind.BOOLEAN || toText
                 ? Optional.empty()

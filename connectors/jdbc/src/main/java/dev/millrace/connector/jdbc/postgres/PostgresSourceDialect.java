@@ -1,11 +1,17 @@
 package dev.millrace.connector.jdbc.postgres;
 
-import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.postgres.log.PostgresLog;
+import dev.millrace.connector.jdbc.postgres.log.SlotOwner;
+import dev.millrace.connector.jdbc.postgres.log.SlotRelease;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.rows.value.UsualText;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -23,6 +29,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
@@ -240,11 +247,17 @@ final class PostgresSourceDialect implements SourceDialect {
     }
 
     @Override
-    public String childTablesQuery() {
-        return """
-                SELECT cn.nspname, c.relname, pn.nspname, p.relname FROM pg_inherits i
-                JOIN pg_class c ON c.oid = i.inhrelid JOIN pg_namespace cn ON cn.oid = c.relnamespace
-                JOIN pg_class p ON p.oid = i.inhparent JOIN pg_namespace pn ON pn.oid = p.relnamespace
-                WHERE p.relkind IN ('r', 'p', 'f') AND c.relpersistence <> 't'""";
+    public String countdown(String first) {
+        return "generate_series(" + first + ", 0, -1)";
+    }
+
+    @Override
+    public ChangeLog log(Session session, String mirror, String cluster) {
+        return new PostgresLog(session.database().config(), session.database(), new SlotOwner(mirror, cluster));
+    }
+
+    @Override
+    public List<String> releaseLog(ConnectionConfig config, String mirror, String cluster, Map<String, ?> position) {
+        return SlotRelease.run(config, new SlotOwner(mirror, cluster), position);
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.DeclaredType;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.NearestType;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The types of PostgreSQL. Text is sent without a type, and the server reads it as a value of the column's type. */
-final class PostgresTypes implements SqlTypes {
+public final class PostgresTypes implements SqlTypes {
 
     static final SqlTypes INSTANCE = new PostgresTypes();
 
@@ -132,8 +133,7 @@ final class PostgresTypes implements SqlTypes {
             return column.kind() == Kind.BOOLEAN ? value : value.toString();
         }
         if (value instanceof List<?> list) {
-            return PostgresText.array(
-                    list, Objects.requireNonNull(column.element()).name().equals("box") ? ';' : ',');
+            return array(list, Objects.requireNonNull(column.element()).name().equals("box") ? ';' : ',');
         }
         if (value instanceof byte[] && column.kind() != Kind.BYTES) {
             throw new ValueException("is bytes, which a column of type " + column.name() + " can't hold");
@@ -144,11 +144,33 @@ final class PostgresTypes implements SqlTypes {
     /** The driver would send the dates before PostgreSQL's first one as -infinity. */
     @Override
     public @Nullable Object parameter(@Nullable Object value) {
-        return value != null && isDated(value) ? PostgresText.of(value) : value;
+        return value != null && isDated(value) ? SqlText.canonical(value) : value;
     }
 
     private static boolean isDated(Object value) {
         return value instanceof LocalDateTime || value instanceof OffsetDateTime || value instanceof LocalDate;
+    }
+
+    /** Writes a list of the driver's values, or of such lists. */
+    public static String array(List<?> elements, char separator) {
+        StringBuilder text = new StringBuilder("{");
+        for (Object element : elements) {
+            if (text.length() > 1) {
+                text.append(separator);
+            }
+            if (element == null) {
+                text.append("NULL");
+            } else if (element instanceof Number) {
+                text.append(element);
+            } else if (!(element instanceof String) && element instanceof List<?> list) {
+                text.append(array(list, separator));
+            } else {
+                text.append('"')
+                        .append(SqlText.canonical(element).replace("\\", "\\\\").replace("\"", "\\\""))
+                        .append('"');
+            }
+        }
+        return text.append('}').toString();
     }
 
     private static String checked(ColumnType column, String text) throws ValueException {
@@ -170,6 +192,6 @@ final class PostgresTypes implements SqlTypes {
 
     @Override
     public String literal(Object value) {
-        return SqlTypes.super.literal(value instanceof byte[] ? PostgresText.of(value) : value);
+        return SqlTypes.super.literal(value instanceof byte[] ? SqlText.canonical(value) : value);
     }
 }

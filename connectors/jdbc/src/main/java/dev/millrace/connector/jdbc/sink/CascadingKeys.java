@@ -1,11 +1,11 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -20,7 +20,7 @@ record CascadingKeys(Database database, Dialect dialect, List<ForeignKey> keys) 
         return new CascadingKeys(
                 database,
                 dialect,
-                database.call(handle -> Catalog.foreignKeys(handle.getConnection(), dialect)).stream()
+                database.catalog().foreignKeys().stream()
                         .filter(key -> key.parent().equals(table) && !key.restrictsDeletes())
                         .toList());
     }
@@ -47,7 +47,8 @@ record CascadingKeys(Database database, Dialect dialect, List<ForeignKey> keys) 
     private boolean refersTo(ForeignKey key, SinkRow row) {
         Key parent = row.valuesOf(key.parentColumns());
         return parent != null
-                && database.call(handle ->
-                        RowStatements.exists(handle.getConnection(), dialect, key.child(), key.childColumns(), parent));
+                && database.call(handle -> new ValueStatements(handle.getConnection(), dialect)
+                        .exist(key.child(), dialect.where(key.childColumns()), List.of(parent.values()))
+                        .get(0));
     }
 }

@@ -1,11 +1,10 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableName;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,16 +25,10 @@ import org.slf4j.LoggerFactory;
 final class DeclaredKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredKeys.class);
-
-    private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
 
-    DeclaredKeys(Dialect dialect) {
-        this.dialect = dialect;
-    }
-
     /** Drops the changes before each key's last upsert. A delete would cascade, and lose the columns that only the table has. */
-    List<SinkRow> mergeUpdates(Connection connection, List<SinkRow> rows) throws SQLException {
+    List<SinkRow> mergeUpdates(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         Map<TableName, Map<@Nullable Key, List<SinkRow>>> changes = new HashMap<>();
         for (SinkRow row : rows) {
             if (row.target().hasDeclaredKey()) {
@@ -60,8 +53,8 @@ final class DeclaredKeys {
                 }
             }
             if (!added.isEmpty()
-                    && !new KeySearch(dialect, added.get(0))
-                            .find(connection, added)
+                    && !KeySearch.byKey(statements, added.get(0))
+                            .find(added)
                             .present()
                             .isEmpty()) {
                 warnOfDuplicate(added.get(0).target());

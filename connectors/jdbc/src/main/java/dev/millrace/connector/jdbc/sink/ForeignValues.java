@@ -4,12 +4,10 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.mysql.MySqlDialect;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +38,7 @@ record ForeignValues(Database database, Dialect dialect, TableName table) {
         if (!column.hasDefault()) {
             return hasValue(table, column.name());
         }
-        Engine.Found found = database.describe(
-                handle -> handle.inTransaction(open -> dialect.engine().readAny(open, table, new Omissions())));
+        Engine.Found found = database.catalog().definition(table, new Omissions());
         return found.columns().stream()
                 .filter(each -> each.name().equals(column.name()) && each.sequence() == null)
                 .anyMatch(this::differsFromDefault);
@@ -49,29 +46,11 @@ record ForeignValues(Database database, Dialect dialect, TableName table) {
 
     private boolean differsFromDefault(ColumnDefinition column) {
         String value = column.defaultValue().isEmpty() ? "NULL" : column.defaultValue();
-        String name = dialect.quote(column.name());
-        if (!CONSTANT.matcher(value).matches()) {
-            return false;
-        }
-        if (dialect instanceof MySqlDialect) {
-            return hasRow(table, "NOT (" + name + " <=> DEFAULT(" + name + "))");
-        }
-        // Some types, such as json, have no comparison.
-        return hasRow(
-                table,
-                dialect instanceof SqliteDialect
-                        ? name + " IS NOT " + value
-                        : "CAST(%s AS VARCHAR) IS DISTINCT FROM CAST(CAST(%s AS %s) AS VARCHAR)"
-                                .formatted(name, value, column.type()));
+        return CONSTANT.matcher(value).matches()
+                && database.catalog().hasRow(table, dialect.engine().differsFromDefault(column, value));
     }
 
     private boolean hasValue(TableName of, String column) {
-        return hasRow(of, dialect.quote(column) + " IS NOT NULL");
-    }
-
-    private boolean hasRow(TableName of, String condition) {
-        String query = "SELECT 1 FROM " + dialect.quote(of) + " WHERE " + condition + " LIMIT 1";
-        return database.call(handle ->
-                handle.createQuery(query).mapTo(Integer.class).findFirst().isPresent());
+        return database.catalog().hasRow(of, dialect.quote(column) + " IS NOT NULL");
     }
 }

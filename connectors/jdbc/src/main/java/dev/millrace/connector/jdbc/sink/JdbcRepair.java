@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.mysql.MySqlDialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.row.ExpectedRows;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.RowException;
@@ -15,7 +15,6 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,8 +43,6 @@ final class JdbcRepair implements TargetRepair {
     private static final int DELETES_PER_SCAN = 100_000;
     private static final long BATCH_BYTES_MAX = 8 << 20;
     private static final int REASONS_MAX = 5;
-    private static final Set<ColumnType.Kind> EXACT =
-            Set.of(ColumnType.Kind.WHOLE_NUMBER, ColumnType.Kind.DECIMAL, ColumnType.Kind.BITS);
 
     private final Database database;
     private final JdbcSinkConfig config;
@@ -129,7 +126,7 @@ final class JdbcRepair implements TargetRepair {
         int count = 0;
         var cascades = CascadingKeys.to(target.table(), database, config.dialect());
         Target scanned = cascades.widen(target);
-        try (var scan = new TableScan(database, config.connection(), scanned, expected.tables(), true)) {
+        try (var scan = new TableScan(database, scanned, expected.tables(), true)) {
             Target finder = finder(target, scan.locator());
             int from = scan.locator().isEmpty() ? 0 : scanned.columns().size();
             for (var page = scan.next();
@@ -167,14 +164,13 @@ final class JdbcRepair implements TargetRepair {
         return count < DELETES_PER_SCAN;
     }
 
-    /** MySQL may compare a number with text as floats, which would also meet its neighbours. */
     private SinkRow delete(Target finder, @Nullable Object[] row, int from) {
         @Nullable
         Object[] values = Arrays.copyOfRange(row, from, from + finder.columns().size());
-        for (int i = 0; i < values.length && config.dialect() instanceof MySqlDialect; i++) {
-            if (values[i] instanceof String text
-                    && EXACT.contains(finder.columns().get(i).type().kind())) {
-                values[i] = new BigDecimal(text);
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof String text) {
+                values[i] =
+                        config.dialect().types().ofText(finder.columns().get(i).type(), text);
             }
         }
         return new SinkRow(SinkRow.Action.DELETE, finder, values, null);
@@ -258,7 +254,7 @@ final class JdbcRepair implements TargetRepair {
         if (rows.size() > 1) {
             write(rows.subList(0, rows.size() / 2), deletes);
             write(rows.subList(rows.size() / 2, rows.size()), deletes);
-        } else if (config.dialect().isDuplicateKey(refusal.failure())
+        } else if (refusal.kind() == FailureKind.DUPLICATE_KEY
                 && removeFrom(target -> target.table().equals(table))) {
             write(rows, deletes);
         } else {

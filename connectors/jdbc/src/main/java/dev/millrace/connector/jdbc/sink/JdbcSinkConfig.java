@@ -14,7 +14,6 @@ import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.waiting.Patience;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.connect.verify.FormerRows;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Schema;
@@ -36,8 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class JdbcSinkConfig {
-
-    private static final Pattern SCHEMA_IN_URL = Pattern.compile("(?i)[?&;](current)?schema=|search_path");
 
     private final AbstractConfig settings;
     private final String connector;
@@ -68,7 +64,7 @@ public final class JdbcSinkConfig {
                 deletes(),
                 connection.zone(),
                 upper(SinkSettings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
-        if (rules.fields().mixesTypes() && !(dialect() instanceof SqliteDialect)) {
+        if (rules.fields().mixesTypes() && dialect().types().enforcesTypes()) {
             throw new SettingException(
                     SinkSettings.MIXED_TYPES, "only SQLite mixes types in a column: remove the setting");
         }
@@ -139,14 +135,12 @@ public final class JdbcSinkConfig {
             return null;
         }
         TableNames names = rules.tables();
-        boolean namesSchema =
-                SCHEMA_IN_URL.matcher(settings.getString(ConnectionConfig.URL)).find();
+        boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
         // SQLite's own types only fit values that are read as it stores them.
         return new DescribedTables.Rules(
                 names.format().equals("${topic}") && names.mapping().isEmpty() && !namesSchema,
                 !tableRules().foldsNames()
-                        && (!(dialect() instanceof SqliteDialect)
-                                || rules.fields().mixesTypes()),
+                        && (dialect().types().enforcesTypes() || rules.fields().mixesTypes()),
                 rules.action() == SinkRow.Action.UPSERT && rules.primaryKey().usesRecordKey(),
                 exactlyOnce()
                         && String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))

@@ -12,7 +12,6 @@ import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.connect.verify.SinkTarget;
@@ -64,15 +63,9 @@ public final class JdbcTarget implements SinkTarget {
         return "jdbc:" + address.substring(Math.max(address.lastIndexOf('/'), address.lastIndexOf(':')) + 1);
     }
 
-    /** Several servers of MySQL may take the writes of one database, so they are not told apart. */
     @Override
     public String identity() {
-        return call(open -> open.database()
-                .call(handle -> config.dialect() instanceof SqliteDialect
-                        ? handle.select("SELECT file FROM pragma_database_list WHERE name = 'main'")
-                                .mapTo(String.class)
-                                .one()
-                        : config.dialect().engine().databaseId(handle)));
+        return query(config.dialect().engine()::databaseId);
     }
 
     @Override
@@ -109,8 +102,7 @@ public final class JdbcTarget implements SinkTarget {
         var layout = new TargetRow.Layout(table, target.names(), target.keys());
         call(open -> {
             TargetRow.Effect effect = open.rows().effect(target.keys());
-            try (var scan = new TableScan(
-                    open.database(), config.connection(), target, open.rows().tables(), false)) {
+            try (var scan = new TableScan(open.database(), target, open.rows().tables(), false)) {
                 for (var page = scan.next(); !page.isEmpty(); page = scan.next()) {
                     page.forEach(row -> rows.accept(new TargetRow(layout, scan.texts(row), effect)));
                 }

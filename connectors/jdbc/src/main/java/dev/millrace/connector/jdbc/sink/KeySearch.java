@@ -1,19 +1,17 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,30 +20,81 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds, updates and deletes rows by a condition on their key. It serves the rows of one target whose keys have the same nulls. */
+/** Finds, updates and deletes the rows of one target by a condition on their values. */
 final class KeySearch {
 
     record Found(List<SinkRow> present, List<SinkRow> missing) {}
 
     private static final int KEYS_PER_QUERY = 20;
 
+    private final ValueStatements statements;
     private final Dialect dialect;
     private final Target target;
+    private final String table;
     private final StringJoiner where = new StringJoiner(" AND ", " WHERE ", "");
 
     /** The column of each parameter of the condition. */
     private final List<Integer> parameters = new ArrayList<>();
 
-    KeySearch(Dialect dialect, SinkRow first) {
-        this.dialect = dialect;
-        this.target = first.target();
-        for (String column : target.identity()) {
-            int i = target.indexOf(column);
+    private KeySearch(ValueStatements statements, Target target) {
+        this.statements = statements;
+        this.dialect = statements.dialect();
+        this.target = target;
+        this.table = dialect.quote(target.table());
+    }
+
+    /** Compares the key as the table's unique key does. */
+    static KeySearch byUniqueKey(ValueStatements statements, Target target) {
+        var search = new KeySearch(statements, target);
+        target.identity().forEach(name -> search.add(search.dialect.quote(name) + " = ?", target.indexOf(name)));
+        return search;
+    }
+
+    /** Compares the key exactly, for rows whose keys have the nulls of the first. */
+    static KeySearch byKey(ValueStatements statements, SinkRow first) {
+        var search = new KeySearch(statements, first.target());
+        for (String column : first.target().identity()) {
+            int i = first.target().indexOf(column);
             boolean isNull = first.values()[i] == null;
-            List<String> conditions = dialect.isKey(target.columns().get(i), isNull);
-            conditions.forEach(where::add);
-            parameters.addAll(Collections.nCopies(isNull ? 0 : conditions.size(), i));
+            search.dialect
+                    .isKey(first.target().columns().get(i), isNull)
+                    .forEach(isNull ? search.where::add : condition -> search.add(condition, i));
         }
+        return search;
+    }
+
+    /** Deletes a row by all its values, or one of several equal rows. Returns whether the table had it. */
+    static boolean deleteByValues(ValueStatements statements, SinkRow row) throws SQLException {
+        var search = new KeySearch(statements, row.target());
+        IntStream.range(0, row.values().length).forEach(i -> search.addValue(i, row.values()[i] == null));
+        String rows = " FROM " + search.table + search.where;
+        String delete = row.target().keys() == 0
+                ? search.dialect.deleteOne(row.target().table(), search.where.toString())
+                : "DELETE" + rows;
+        String surplus = "SELECT 1" + rows + " LIMIT 1 OFFSET " + row.equalRows();
+        List<?> values = search.parametersOf(row);
+        return (row.equalRows() == 0 || statements.meetsRow(surplus, values)) && statements.meetsRow(delete, values);
+    }
+
+    private void addValue(int index, boolean isNull) {
+        TableColumn column = target.columns().get(index);
+        if (isNull) {
+            where.add(dialect.quote(column.name()) + " IS NULL");
+            return;
+        }
+        if (index < target.keys()) {
+            dialect.isKey(column, false).forEach(condition -> add(condition, index));
+        }
+        dialect.isValue(column).forEach(condition -> add(condition, index));
+    }
+
+    private void add(String condition, int column) {
+        where.add(condition);
+        parameters.add(column);
+    }
+
+    private List<?> parametersOf(SinkRow row) {
+        return parameters.stream().map(column -> row.values()[column]).toList();
     }
 
     /** Returns the last row of each key, in groups that one search serves. */
@@ -65,36 +114,29 @@ final class KeySearch {
         return nulls;
     }
 
-    void delete(Connection connection, List<SinkRow> rows) throws SQLException {
-        send(connection, "DELETE FROM " + dialect.quote(target.table()), IntStream.empty(), rows);
+    void delete(List<SinkRow> rows) throws SQLException {
+        send("DELETE FROM " + table, IntStream.empty(), rows);
     }
 
-    /** Updates the rows that exist, and returns the others. It asks first, since drivers differ in what they count as updated. */
-    List<SinkRow> update(Connection connection, List<SinkRow> rows) throws SQLException {
-        Found found = find(connection, rows);
-        List<String> others = Dialect.names(target.otherColumns().stream()
-                .filter(column -> !column.identity())
+    /** Updates the columns outside the key. Drivers differ in what they count as updated, so only {@link #find} tells of missing rows. */
+    void update(List<SinkRow> rows) throws SQLException {
+        List<String> key = target.identity();
+        List<String> others = Dialect.names(target.columns().stream()
+                .filter(column -> !column.identity() && !key.contains(column.name()))
                 .toList());
-        if (!others.isEmpty() && !found.present().isEmpty()) {
+        if (!others.isEmpty() && !rows.isEmpty()) {
             String changes =
                     others.stream().map(name -> dialect.quote(name) + " = ?").collect(Collectors.joining(", "));
-            send(
-                    connection,
-                    "UPDATE " + dialect.quote(target.table()) + " SET " + changes,
-                    others.stream().mapToInt(target::indexOf),
-                    found.present());
+            send("UPDATE " + table + " SET " + changes, others.stream().mapToInt(target::indexOf), rows);
         }
-        return found.missing();
     }
 
     /** Updates a column that is GENERATED ALWAYS AS IDENTITY where it differs. Narrows the condition, so call it last. */
-    void renumber(Connection connection, TableColumn column, List<SinkRow> rows) throws SQLException {
-        String table = dialect.quote(target.table());
+    void renumber(TableColumn column, List<SinkRow> rows) throws SQLException {
         String name = dialect.quote(column.name());
         int index = target.indexOf(column.name());
-        where.add(name + " <> ?");
-        parameters.add(index);
-        List<SinkRow> differing = find(connection, rows).present();
+        add(name + " <> ?", index);
+        List<SinkRow> differing = find(rows).present();
         if (differing.isEmpty()) {
             return;
         }
@@ -104,46 +146,32 @@ final class KeySearch {
         if (!dialect.altersInTransactions()) {
             throw new RowStatements.RefusedRowException(refusal);
         }
-        try (Statement statement = connection.createStatement()) {
+        try (Statement statement = statements.connection().createStatement()) {
             statement.execute(alter + "BY DEFAULT");
-            send(connection, "UPDATE " + table + " SET " + name + " = ?", IntStream.of(index), differing);
+            send("UPDATE " + table + " SET " + name + " = ?", IntStream.of(index), differing);
             statement.execute(alter + "ALWAYS");
         } catch (SQLException e) {
-            boolean isHandled = dialect.isConflict(e) || dialect.isTransient(e) || dialect.isOfRecord(e);
+            boolean isHandled = dialect.kindOf(e) != FailureKind.OTHER;
             throw isHandled ? e : new RowStatements.RefusedRowException(refusal + " (" + e.getMessage() + ")");
         }
     }
 
-    Found find(Connection connection, List<SinkRow> rows) throws SQLException {
+    Found find(List<SinkRow> rows) throws SQLException {
         var found = new Found(new ArrayList<>(), new ArrayList<>());
         for (int start = 0; start < rows.size(); start += KEYS_PER_QUERY) {
-            find(connection, rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY)), found);
+            List<SinkRow> some = rows.subList(start, Math.min(rows.size(), start + KEYS_PER_QUERY));
+            var keys = some.stream().map(this::parametersOf).toList();
+            BitSet present = statements.exist(target.table(), where.toString(), keys);
+            for (int i = 0; i < some.size(); i++) {
+                (present.get(i) ? found.present() : found.missing()).add(some.get(i));
+            }
         }
         return found;
     }
 
-    private void find(Connection connection, List<SinkRow> rows, Found found) throws SQLException {
-        String exists = "EXISTS (SELECT 1 FROM " + dialect.quote(target.table()) + where + ")";
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT " + String.join(", ", Collections.nCopies(rows.size(), exists)))) {
-            int parameter = 1;
-            for (SinkRow row : rows) {
-                for (int column : parameters) {
-                    query.setObject(parameter++, dialect.types().parameter(row.values()[column]));
-                }
-            }
-            try (ResultSet answers = query.executeQuery()) {
-                answers.next();
-                for (int i = 0; i < rows.size(); i++) {
-                    (answers.getBoolean(i + 1) ? found.present() : found.missing()).add(rows.get(i));
-                }
-            }
-        }
-    }
-
-    private void send(Connection connection, String sql, IntStream columns, List<SinkRow> rows) throws SQLException {
+    private void send(String sql, IntStream columns, List<SinkRow> rows) throws SQLException {
         int[] all = IntStream.concat(columns, parameters.stream().mapToInt(Integer::intValue))
                 .toArray();
-        RowStatements.batch(connection, dialect, sql + where, all, rows);
+        statements.batch(sql + where, all, rows);
     }
 }

@@ -306,7 +306,7 @@ public final class Sink implements TableWriter {
             throw database.failed(FAILED + table, failure);
         }
         int retries = config.maxRetries();
-        if (++failures > retries) {
+        if (!database.waitsForFile(failure) && ++failures > retries) {
             throw database.failed("given up after " + retries + " retries (max.retries): ", failure);
         }
         // The database knows whether a commit succeeded before the connection broke.

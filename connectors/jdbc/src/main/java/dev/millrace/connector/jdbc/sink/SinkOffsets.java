@@ -4,11 +4,11 @@ import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -116,7 +115,7 @@ final class SinkOffsets {
         boolean missing = found == null;
         if (missing) {
             try {
-                database.define(database.call(handle -> definition(handle.getConnection())));
+                database.define(definition());
             } catch (JdbiException e) {
                 // Another task may have created it meanwhile.
                 if (find() == null) {
@@ -151,7 +150,7 @@ final class SinkOffsets {
     private void addColumns() {
         for (Column column : COLUMNS.subList(columns.size(), COLUMNS.size())) {
             try {
-                database.define(database.call(handle -> addition(handle.getConnection(), column)));
+                database.define(addition(column));
             } catch (JdbiException e) {
                 LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
             }
@@ -160,18 +159,16 @@ final class SinkOffsets {
         columns = found == null ? columns : names(found);
     }
 
-    private String addition(Connection connection, Column column) throws SQLException {
+    private String addition(Column column) {
         try {
-            return dialect.addColumn(table, folded(connection, List.of(column)).get(0), ZoneOffset.UTC);
+            return dialect.engine().addColumn(table, folded(column), ZoneOffset.UTC);
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }
     }
 
     private Catalog.@Nullable Table find() {
-        return database.<Optional<Catalog.Table>>describe(handle ->
-                        Optional.ofNullable(Catalog.find(handle.getConnection(), dialect, config.offsetsTable())))
-                .orElse(null);
+        return database.catalog().find(config.offsetsTable());
     }
 
     private static List<String> names(Catalog.Table found) {
@@ -190,33 +187,24 @@ final class SinkOffsets {
         return names;
     }
 
-    private String definition(Connection connection) throws SQLException {
+    private String definition() {
         try {
-            List<Column> columns = folded(connection, COLUMNS);
-            return dialect.createTable(
-                    folded(connection, config.offsetsTable()),
-                    columns,
-                    columns.stream().filter(Column::key).toList(),
-                    ZoneOffset.UTC);
+            List<Column> columns = COLUMNS.stream().map(this::folded).toList();
+            return dialect.engine()
+                    .createTable(
+                            new TableName(config.offsetsTable().parts().stream()
+                                    .map(database.catalog()::folded)
+                                    .toList()),
+                            columns,
+                            columns.stream().filter(Column::key).toList(),
+                            ZoneOffset.UTC);
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }
     }
 
-    private static TableName folded(Connection connection, TableName name) throws SQLException {
-        List<String> parts = new ArrayList<>();
-        for (String part : name.parts()) {
-            parts.add(Catalog.folded(connection, part));
-        }
-        return new TableName(parts);
-    }
-
-    private static List<Column> folded(Connection connection, List<Column> columns) throws SQLException {
-        List<Column> folded = new ArrayList<>();
-        for (Column column : columns) {
-            folded.add(new Column(Catalog.folded(connection, column.name()), column.type(), column.key()));
-        }
-        return folded;
+    private Column folded(Column column) {
+        return new Column(database.catalog().folded(column.name()), column.type(), column.key());
     }
 
     private List<String> key() {
@@ -417,9 +405,9 @@ final class SinkOffsets {
         if (query == null || config.idleTimeoutMs() == 0) {
             return false;
         }
-        List<String> parts = table.parts();
+
         return !database.call(handle -> handle.createQuery(query)
-                        .bind(0, parts.size() > 1 ? parts.get(parts.size() - 2) : null)
+                        .bind(0, table.schema())
                         .bind(1, table.table())
                         .bind(2, config.idleTimeoutMs())
                         .mapTo(Boolean.class)
@@ -466,8 +454,7 @@ final class SinkOffsets {
         try {
             handle.execute(dialect.insert(table, columns), values.toArray());
         } catch (JdbiException e) {
-            var cause = Database.cause(e);
-            if (cause != null && dialect.isDuplicateKey(cause)) {
+            if (database.kindOf(e) == FailureKind.DUPLICATE_KEY) {
                 throw new MovedException(partition);
             }
             throw e;

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
@@ -67,13 +68,11 @@ final class SinkWriter implements WaitingWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SinkWriter.class);
     private static final int MOVED_MAX = 3;
-    private static final String DATA_EXCEPTION = "22";
 
     /** Each search writes the batch many times. One with more refused rows goes in parts. */
     private static final int SEARCHES_MAX = 10;
 
     private final Database database;
-    private final Dialect dialect;
     private final Tables tables;
     private final RowMaker rows;
     private final Transactions transactions;
@@ -95,7 +94,7 @@ final class SinkWriter implements WaitingWriter {
             WaitingRows waiting,
             BadRecords badRecords) {
         this.database = database;
-        this.dialect = config.dialect();
+        Dialect dialect = config.dialect();
         this.tables = tables;
         this.rows = new RowMaker(config.rowRules(), tables, dialect.types());
         this.transactions = new Transactions(database, dialect, config.batchSize());
@@ -282,7 +281,7 @@ final class SinkWriter implements WaitingWriter {
                 return false;
             }
             SinkRow row = first.getKey();
-            if (dialect.isDuplicateKey(first.getValue().failure())) {
+            if (first.getValue().kind() == FailureKind.DUPLICATE_KEY) {
                 suspendFor(row, first.getValue());
                 return false;
             }
@@ -327,7 +326,8 @@ final class SinkWriter implements WaitingWriter {
     }
 
     private void suspendFor(SinkRow row, Refusal refusal) {
-        if (tables.suspendConstraints(row.target().table(), refusal.failure())) {
+        if (refusal.kind().isOfConstraint()
+                && tables.suspendConstraints(row.target().table())) {
             throw new TablesChangedException();
         }
     }
@@ -419,14 +419,14 @@ final class SinkWriter implements WaitingWriter {
 
     /** Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong. */
     private void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
-        if (dialect.isNullViolation(refusal.failure())
+        if (refusal.kind() == FailureKind.NULL
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {
             throw new TablesChangedException();
         }
         growFor(record);
         suspendFor(row, refusal);
-        if (!String.valueOf(refusal.failure().getSQLState()).startsWith(DATA_EXCEPTION) || !isMirroredDelete(record)) {
+        if (refusal.kind() != FailureKind.VALUE || !isMirroredDelete(record)) {
             badRecords.refuse(record, transactions.explain(row, refusal), database.shown(refusal.cause()));
         }
     }

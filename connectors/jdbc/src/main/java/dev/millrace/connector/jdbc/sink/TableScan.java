@@ -1,22 +1,19 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.postgres.PostgresDialect;
-import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,7 +34,7 @@ final class TableScan implements AutoCloseable {
     private final String query;
     private final Connection connection;
 
-    /** A reader of SQLite keeps the sink from committing, so each page has its own query. */
+    /** Where a reader keeps the sink from committing, each page has its own query. */
     private final boolean hasPages;
 
     private @Nullable ResultSet result;
@@ -50,47 +47,34 @@ final class TableScan implements AutoCloseable {
      * @param others the sink's tables, whose rows are not those of their parent in PostgreSQL
      * @param locates whether the values of the {@link #locator} are wanted
      */
-    TableScan(Database database, ConnectionConfig config, Target target, List<TableName> others, boolean locates) {
+    TableScan(Database database, Target target, List<TableName> others, boolean locates) {
         this.database = database;
-        this.dialect = config.dialect();
+        this.dialect = database.dialect();
         this.target = target;
-        this.locator = (locates || dialect instanceof SqliteDialect) && hasLocator() ? dialect.rowLocator() : List.of();
-        this.hasPages = dialect instanceof SqliteDialect && !locator.isEmpty();
+        boolean blocksWriters = dialect.reading().blocksWriters();
+        this.locator = (locates || blocksWriters) && hasLocator() ? dialect.rowLocator() : List.of();
+        this.hasPages = blocksWriters && !locator.isEmpty();
         String columns = Stream.concat(target.columns().stream().map(dialect::exactValue), locator.stream())
                 .collect(Collectors.joining(", "));
         this.query = "SELECT " + (columns.isEmpty() ? "1" : columns) + (isParentOf(others) ? " FROM ONLY " : " FROM ")
                 + dialect.quote(target.table());
-        this.connection = database.call(handle -> Database.open(config, Map.of()));
+        this.connection = database.call(handle -> database.config().open(Map.of()));
     }
 
+    /** A table may be made without the hidden column, or have a column of its name. */
     private boolean hasLocator() {
         List<String> hidden = dialect.rowLocator();
         return !hidden.isEmpty()
-                && Catalog.match(hidden.get(0), target.definition().columns().keySet()) == null
-                && database.call(handle -> {
-                    try (Statement probe = handle.getConnection().createStatement()) {
-                        return Catalog.find(handle.getConnection(), dialect, target.table(), Catalog.STORED) != null
-                                && probe.execute("SELECT " + hidden.get(0) + " FROM " + dialect.quote(target.table())
-                                        + " LIMIT 0");
-                    } catch (SQLException e) {
-                        if (dialect.isTransient(e)) {
-                            throw e;
-                        }
-                        return false; // WITHOUT ROWID.
-                    }
-                });
+                && target.definition().isStored()
+                && target.definition().column(hidden.get(0)) == null
+                && database.unlessRefused(
+                                () -> database.catalog().hasRow(target.table(), hidden.get(0) + " IS NOT NULL"))
+                        .isPresent();
     }
 
     private boolean isParentOf(List<TableName> others) {
-        return dialect instanceof PostgresDialect
-                && database.call(handle -> handle.select(
-                                "SELECT count(*) > 0 FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid WHERE NOT c.relispartition"
-                                        + " AND inhparent = CAST(? AS regclass) AND inhrelid = ANY (CAST(? AS regclass[]))",
-                                dialect.quote(target.table()),
-                                PostgresText.array(
-                                        others.stream().map(dialect::quote).toList(), ','))
-                        .mapTo(Boolean.class)
-                        .one());
+        return !target.definition().type().equals(Catalog.PARTITIONED)
+                && !Collections.disjoint(others, database.catalog().children().getOrDefault(target.table(), List.of()));
     }
 
     /** Returns the hidden columns whose values follow those of each row. */
@@ -126,7 +110,8 @@ final class TableScan implements AutoCloseable {
         }
         pageRows = (int) Math.min(Math.min(2L * pageRows, ROWS_MAX), 1 + CHARACTERS_MAX / widestRow);
         if (hasPages && !hasEnded) {
-            afterLast = " WHERE _ROWID_ > " + rows.getLong(target.columns().size() + 1);
+            afterLast = " WHERE " + locator.get(0) + " > "
+                    + rows.getLong(target.columns().size() + 1);
             rows.getStatement().close();
             result = null;
         } else if (!hasEnded) {
@@ -137,11 +122,10 @@ final class TableScan implements AutoCloseable {
 
     private ResultSet open() throws SQLException {
         if (result == null) {
-            // PostgreSQL's driver fetches in parts only in a transaction.
-            connection.setAutoCommit(!(dialect instanceof PostgresDialect));
+            connection.setAutoCommit(!dialect.reading().needsTransaction(Connection.TRANSACTION_READ_COMMITTED));
             Statement statement = connection.createStatement();
             statement.setFetchSize(pageRows);
-            result = statement.executeQuery(hasPages ? query + afterLast + " ORDER BY _ROWID_" : query);
+            result = statement.executeQuery(hasPages ? query + afterLast + " ORDER BY " + locator.get(0) : query);
         }
         return result;
     }
@@ -153,7 +137,7 @@ final class TableScan implements AutoCloseable {
         for (int i = 0; i < values.length; i++) {
             ColumnType.Kind kind = i < columns.size() ? columns.get(i).type().kind() : ColumnType.Kind.OTHER;
             boolean isBytes = kind == ColumnType.Kind.BYTES || kind == ColumnType.Kind.PADDED_BYTES;
-            Object value = dialect instanceof SqliteDialect
+            Object value = !dialect.types().enforcesTypes()
                     ? rows.getObject(i + 1)
                     : isBytes ? rows.getBytes(i + 1) : rows.getString(i + 1);
             width += Integer.SIZE

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
@@ -33,16 +32,13 @@ public final class TargetCheck {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
         TableName offsets = config.offsetsTable();
         if (config.validatesConnection()) {
-            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection())
-                    .run(
-                            true,
-                            database -> database.run(handle -> {
-                                if (config.exactlyOnce() && offsets.parts().size() == 1) {
-                                    requireSchema(handle.getConnection());
-                                    // Fails for a file that is no database, and for a URL of MySQL that names none.
-                                    Catalog.find(handle.getConnection(), config.dialect(), offsets);
-                                }
-                            }));
+            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection()).run(true, database -> {
+                if (config.exactlyOnce() && offsets.schema() == null) {
+                    database.run(handle -> requireSchema(handle.getConnection()));
+                    // Fails for a file that is no database, and for a URL that names none.
+                    database.catalog().find(offsets);
+                }
+            });
         }
     }
 

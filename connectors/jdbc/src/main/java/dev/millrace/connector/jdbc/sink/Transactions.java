@@ -2,11 +2,12 @@ package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,12 @@ import org.slf4j.LoggerFactory;
 final class Transactions {
 
     /** The database has refused one of a transaction's rows. */
-    record Refusal(JdbiException cause, SQLException failure, boolean byForeignKey) {}
+    record Refusal(JdbiException cause, SQLException failure, FailureKind kind) {
+
+        boolean byForeignKey() {
+            return kind == FailureKind.FOREIGN_KEY;
+        }
+    }
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
     private static final int CONFLICTS_MAX = 5;
@@ -87,11 +93,13 @@ final class Transactions {
                 RowStatements.Sent failed = statements.takeFailed();
                 failedTable = failed == null ? null : failed.table();
                 SQLException failure = Database.cause(e);
-                if (failure != null && dialect.isConflict(failure) && attempt < CONFLICTS_MAX) {
+                FailureKind kind =
+                        failure instanceof RowStatements.RefusedRowException ? FailureKind.ROW : database.kindOf(e);
+                if (kind == FailureKind.CONFLICT && attempt < CONFLICTS_MAX) {
                     // At once, before the worker's long pause.
                     LOG.debug("transaction undone by a conflict, runs again: attempt={}", attempt);
-                } else if (failure != null && !rows.isEmpty() && !database.isTransient(e) && isOfRecord(failure)) {
-                    return new Refusal(e, failure, dialect.isForeignKeyViolation(failure));
+                } else if (failure != null && !rows.isEmpty() && kind.isOfRecord()) {
+                    return new Refusal(e, failure, kind);
                 } else if (failed != null && failed.inBulk() && !database.isTransient(e)) {
                     LOG.info(
                             "bulk statement refused, tries plain ones: table={} error={}",
@@ -119,8 +127,7 @@ final class Transactions {
                 return false;
             } catch (JdbiException e) {
                 statements.takeFailed();
-                SQLException failure = Database.cause(e);
-                if (failure != null && database.isTransient(e) && !dialect.isConflict(failure)) {
+                if (database.isTransient(e) && database.kindOf(e) != FailureKind.CONFLICT) {
                     throw e;
                 }
                 LOG.debug("transaction refused, runs again in parts: error={}", database.explain(e));
@@ -140,15 +147,11 @@ final class Transactions {
             if (deferral != null) {
                 handle.execute(deferral);
             }
-            statements.execute(handle.getConnection(), rows, plain);
+            statements.execute(new ValueStatements(handle.getConnection(), dialect), rows, plain);
             if (!commits) {
                 handle.getConnection().rollback();
             }
         });
-    }
-
-    private boolean isOfRecord(SQLException failure) {
-        return failure instanceof RowStatements.RefusedRowException || dialect.isOfRecord(failure);
     }
 
     /** Returns "table NAME: " if the last transaction has failed in a table that the failure does not name; else "". */
@@ -166,7 +169,9 @@ final class Transactions {
             return Printable.line(String.valueOf(own.getMessage()));
         }
         String place = "table " + row.target().table() + ": ";
-        for (int i = 0; i < row.values().length && !refusal.byForeignKey(); i++) {
+        boolean mayBeOfValue = !Set.of(FailureKind.FOREIGN_KEY, FailureKind.DUPLICATE_KEY, FailureKind.NULL)
+                .contains(refusal.kind());
+        for (int i = 0; i < row.values().length && mayBeOfValue; i++) {
             TableColumn column = row.target().columns().get(i);
             if (refuses(row.target().table(), column, row.values()[i], refusal.failure())) {
                 place = "column '" + Printable.line(column.name()) + "' of " + place;
@@ -178,16 +183,12 @@ final class Transactions {
 
     private boolean refuses(TableName table, TableColumn column, @Nullable Object value, SQLException failure) {
         String probe = dialect.probe(table, column);
-        if (probe == null || value == null || dialect.isDuplicateKey(failure) || dialect.isNullViolation(failure)) {
+        if (probe == null || value == null) {
             return false;
         }
         try {
-            database.run(handle -> {
-                try (PreparedStatement statement = handle.getConnection().prepareStatement(probe)) {
-                    statement.setObject(1, dialect.types().parameter(value));
-                    statement.execute();
-                }
-            });
+            database.run(
+                    handle -> new ValueStatements(handle.getConnection(), dialect).meetsRow(probe, List.of(value)));
             return false;
         } catch (JdbiException e) {
             SQLException probed = Database.cause(e);

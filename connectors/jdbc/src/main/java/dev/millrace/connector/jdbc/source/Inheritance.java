@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
@@ -17,9 +18,6 @@ import java.util.stream.Stream;
  * that inherit from it. Other modes read each table as it answers, as other sources do. Immutable.
  */
 final class Inheritance {
-
-    /** TimescaleDB keeps the rows of its users' tables in children of this schema. */
-    private static final String CHUNKS = "_timescaledb_internal";
 
     private final SourceConfig config;
     private final Relations relations;
@@ -41,7 +39,8 @@ final class Inheritance {
         this.config = config;
         this.relations = relations;
         this.types = found;
-        this.children = config.mode == SourceConfig.Mode.AUTO ? relations.children() : Map.of();
+        this.children =
+                config.mode == SourceConfig.Mode.AUTO ? relations.catalog().children() : Map.of();
         this.selected = new LinkedHashSet<>(config.tables.select(found));
         Set<QualifiedName> partitions = new LinkedHashSet<>();
         List<QualifiedName> partitioned =
@@ -56,7 +55,7 @@ final class Inheritance {
         }
         leaveOut(List.copyOf(selected).stream()
                 .flatMap(this::descendants)
-                .filter(child -> child.name().parts().get(0).equals(CHUNKS)));
+                .filter(child -> relations.dialect().engine().isChunk(child.name())));
     }
 
     private void leaveOut(Stream<QualifiedName> tables) {
@@ -75,7 +74,7 @@ final class Inheritance {
     }
 
     private boolean isPartitioned(QualifiedName table) {
-        return TableFilter.PARTITIONED.equals(types.get(table));
+        return Catalog.PARTITIONED.equals(types.get(table));
     }
 
     private Stream<QualifiedName> children(QualifiedName table) {

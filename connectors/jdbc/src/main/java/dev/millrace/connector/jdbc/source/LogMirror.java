@@ -51,7 +51,7 @@ final class LogMirror {
     void follow(Relations relations, HeapShare heap, MirrorStatus status) throws InterruptedException {
         Database database = relations.session().database();
         var outlet = new LogFollower.Outlet(queue, offsets, status);
-        for (ChangeLog next; config.wantsLog() && (next = ChangeLogs.of(config, relations.session())) != null; ) {
+        for (ChangeLog next; config.wantsLog() && (next = config.log(relations.session())) != null; ) {
             running = next;
             try (ChangeLog log = next;
                     var follower = new LogFollower(config, relations, log, heap, outlet, clock)) {
@@ -100,7 +100,7 @@ final class LogMirror {
             return;
         }
         try {
-            ChangeLogs.release(config, position);
+            config.releaseLog(position);
         } catch (ConnectException e) {
             if (position.isEmpty()) {
                 LOG.debug("slots not searched: error={}", e.getMessage());

@@ -107,7 +107,7 @@ final class ScanScheduler {
             throw database.failed("the database can't be read: ", failure);
         }
         int retries = config.getInt(SourceSettings.QUERY_RETRIES);
-        if (retries >= 0 && failures >= retries) {
+        if (retries >= 0 && failures >= retries && !database.waitsForFile(failure)) {
             throw database.failed(
                     "given up after " + retries + " retries (" + SourceSettings.QUERY_RETRIES + "): ", failure);
         }

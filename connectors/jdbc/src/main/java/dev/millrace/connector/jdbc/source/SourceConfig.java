@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -241,6 +244,20 @@ public final class SourceConfig extends AbstractConfig {
                 && getString(SourceSettings.TOPIC_FORMAT).contains(TopicNames.TABLE)
                 && Boolean.parseBoolean(
                         settings.getOrDefault(Mirror.USES_LOG, "true").strip());
+    }
+
+    /** Returns null for a database without a log. */
+    @Nullable
+    ChangeLog log(Session session) {
+        return session.dialect().log(session, name(), Objects.requireNonNullElse(cluster, ""));
+    }
+
+    /** See {@link SourceDialect#releaseLog}. */
+    public List<String> releaseLog(Map<String, ?> position) {
+        return connection
+                .dialect()
+                .reading()
+                .releaseLog(connection, name(), Objects.requireNonNullElse(cluster, ""), position);
     }
 
     /** Returns the settings that shape a table's records. */

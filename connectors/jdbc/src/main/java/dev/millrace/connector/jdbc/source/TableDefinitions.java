@@ -13,7 +13,6 @@ import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
 import dev.millrace.rows.table.TableDefinition;
-import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
-import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -108,7 +106,7 @@ final class TableDefinitions {
             return UnaryOperator.identity();
         }
         try {
-            return database.describe(handle -> handle.inTransaction(open -> read(open, table.name(), topic)))::addTo;
+            return read(table.name(), topic)::addTo;
         } catch (JdbiException e) {
             if (database.isTransient(e)) {
                 throw e;
@@ -135,8 +133,8 @@ final class TableDefinitions {
         }
     }
 
-    private DefinedTable read(Handle handle, TableName table, String topic) throws SQLException {
-        Engine.Found found = engine.readAny(handle, table, omissions);
+    private DefinedTable read(TableName table, String topic) {
+        Engine.Found found = database.catalog().definition(table, omissions);
         Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
         found.columns().forEach(column -> columns.put(column.name(), kept(table, column)));
         List<Constraint> constraints = found.constraints().stream()
@@ -147,7 +145,7 @@ final class TableDefinitions {
                 new TableDefinition(
                         topic,
                         engine.name(),
-                        schema.isEmpty() ? "" : engine.databaseId(handle),
+                        schema.isEmpty() ? "" : database.call(engine::databaseId),
                         schema,
                         table.table(),
                         found.options(),

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
@@ -21,11 +21,9 @@ import org.apache.kafka.common.config.AbstractConfig;
 /** Selects tables by the lists in the settings, and deals them out to tasks. Names match in any letter case. */
 final class TableFilter {
 
-    static final String PARTITIONED = "PARTITIONED TABLE";
-
     private static final String SINK_OFFSETS = "MILLRACE_SINK_OFFSETS";
     private static final Set<String> ALL_TYPES =
-            Set.of("TABLE", PARTITIONED, "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW", Relations.SHADOW);
+            Set.of("TABLE", Catalog.PARTITIONED, "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW", Catalog.SHADOW);
 
     private final List<String> named;
     private final List<String> patterns;
@@ -52,7 +50,7 @@ final class TableFilter {
                 .map(type -> type.toUpperCase(Locale.ROOT))
                 .collect(Collectors.toCollection(HashSet::new));
         if (copies && !settings.originals().containsKey(SourceSettings.TABLE_TYPES)) {
-            types.add(PARTITIONED);
+            types.add(Catalog.PARTITIONED);
         }
     }
 

@@ -3,6 +3,9 @@ package dev.millrace.connector.jdbc.sql;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
 
 /** Writes and checks text for databases. */
 public final class SqlText {
@@ -20,8 +23,39 @@ public final class SqlText {
         return appendTime(text, time.toLocalTime()).toString();
     }
 
+    /** Writes one of the driver's values, with moments in UTC and years with their era. Hashes of these texts are stored. */
+    public static String canonical(Object value) {
+        if (value instanceof LocalDateTime time) {
+            return timestamp(time);
+        }
+        if (value instanceof OffsetDateTime time) {
+            return timestamp(time);
+        }
+        if (value instanceof LocalDate date) {
+            return withEra(ofEra(date), date);
+        }
+        return value instanceof byte[] bytes ? "\\x" + HexFormat.of().formatHex(bytes) : value.toString();
+    }
+
+    private static String timestamp(LocalDateTime time) {
+        return withEra(appendTime(ofEra(time.toLocalDate()), time.toLocalTime()), time.toLocalDate());
+    }
+
+    private static String timestamp(OffsetDateTime time) {
+        OffsetDateTime utc = time.withOffsetSameInstant(ZoneOffset.UTC);
+        return withEra(appendTime(ofEra(utc.toLocalDate()), utc.toLocalTime()).append("+00"), utc.toLocalDate());
+    }
+
+    private static StringBuilder ofEra(LocalDate date) {
+        return date(date.getYear() > 0 ? date.getYear() : 1 - date.getYear(), date);
+    }
+
+    private static String withEra(StringBuilder text, LocalDate date) {
+        return (date.getYear() > 0 ? text : text.append(" BC")).toString();
+    }
+
     /** Starts a text with a date. The year has no sign. */
-    public static StringBuilder date(int year, LocalDate date) {
+    private static StringBuilder date(int year, LocalDate date) {
         StringBuilder text = new StringBuilder(32);
         if (year > YEAR_MAX) {
             text.append(year / (YEAR_MAX + 1));
@@ -34,7 +68,7 @@ public final class SqlText {
     }
 
     /** Appends a time of day to a date, with as many digits after the second as it needs. */
-    public static StringBuilder appendTime(StringBuilder text, LocalTime time) {
+    private static StringBuilder appendTime(StringBuilder text, LocalTime time) {
         appendPair(text.append(' '), time.getHour());
         appendPair(text.append(':'), time.getMinute());
         appendPair(text.append(':'), time.getSecond());

@@ -37,6 +37,11 @@ public record TableName(List<String> parts) {
         return new TableName(schema == null ? List.of(table) : List.of(schema, table));
     }
 
+    /** Returns the part before the table's own name; null without one. */
+    public @Nullable String schema() {
+        return parts.size() > 1 ? parts.get(parts.size() - 2) : null;
+    }
+
     public String table() {
         return parts.get(parts.size() - 1);
     }

@@ -2,16 +2,17 @@ package dev.millrace.connector.jdbc.sqlite;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.Login;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.UrlSettings;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import java.io.File;
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneId;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -25,12 +26,6 @@ public final class SqliteDialect implements Dialect {
     private static final int BUSY = 5;
     private static final int CANT_OPEN = 14;
     private static final int NOT_A_DATABASE = 26;
-
-    /** Result codes for a busy or locked file, failed input or output, a full disk, and one that can't be opened. */
-    private static final Set<Integer> TRANSIENT = Set.of(BUSY, 6, 10, 13, CANT_OPEN, 15);
-
-    /** Result codes for a value that is too large, a constraint, and a type that does not match. */
-    private static final Set<Integer> OF_RECORD = Set.of(18, 19, 20);
 
     @Override
     public String name() {
@@ -48,14 +43,9 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public List<String> drivers() {
-        return List.of("org.sqlite.JDBC");
-    }
-
-    @Override
-    public Access access(String url, ZoneId zone, boolean admin) {
-        return UrlSettings.of(url, true)
-                .access(Map.of("busy_timeout", LOCK_TIMEOUT_MS, "transaction_mode", "IMMEDIATE"));
+    public Connection connect(Login login) throws SQLException {
+        Map<String, String> properties = Map.of("busy_timeout", LOCK_TIMEOUT_MS, "transaction_mode", "IMMEDIATE");
+        return UrlSettings.of(login.url(), true).connect(login, login.driver("org.sqlite.JDBC"), properties);
     }
 
     /** The mode 2 is SQLITE_OPEN_READWRITE. */
@@ -81,11 +71,6 @@ public final class SqliteDialect implements Dialect {
                 .getAbsoluteFile();
     }
 
-    @Override
-    public String shown(String url) {
-        return Printable.line(UrlSettings.of(url, true).database());
-    }
-
     /** A {@code :resource:} is read from any address. */
     @Override
     public @Nullable String runningCode(String url) {
@@ -100,61 +85,31 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public String columnsQuery() {
-        return """
-                SELECT name, CASE WHEN type = 'ANY' AND (SELECT max(strict) FROM pragma_table_list(?2)) THEN '' ELSE type END,
-                  NOT "notnull", dflt_value IS NOT NULL, hidden > 1, FALSE, pk > 0
-                FROM pragma_table_xinfo(?2, COALESCE(?1, 'main')) WHERE hidden <> 1 ORDER BY cid""";
-    }
-
-    /** A key may name its parent in another case, and without the columns of its primary key. */
-    @Override
-    public String foreignKeysQuery() {
-        return """
-                SELECT c.name || ' ' || k.id, NULL, c.name, k."from", NULL, p.name, i.name,
-                  TRUE, k.on_delete IN ('RESTRICT', 'NO ACTION')
-                FROM sqlite_master c JOIN pragma_foreign_key_list(c.name) k
-                JOIN sqlite_master p ON p.type = 'table' AND p.name = k."table" COLLATE NOCASE
-                JOIN pragma_table_xinfo(p.name) i ON COALESCE(i.name = k."to" COLLATE NOCASE, i.pk = k.seq + 1)
-                WHERE c.type = 'table' ORDER BY k.seq""";
-    }
-
-    @Override
     public String deferChecks() {
         return "PRAGMA defer_foreign_keys = ON";
     }
 
+    /** A busy file spoils the connection: the driver notes the start or end of a transaction before it gets the lock. */
     @Override
-    public boolean isTransient(SQLException failure) {
-        return TRANSIENT.contains(code(failure));
-    }
-
-    /** The driver notes the start or end of a transaction before it gets the file's lock. */
-    @Override
-    public boolean spoilsConnection(SQLException failure) {
-        return code(failure) == BUSY;
-    }
-
-    @Override
-    public boolean isOfRecord(SQLException failure) {
-        return OF_RECORD.contains(code(failure));
-    }
-
-    @Override
-    public boolean isDuplicateKey(SQLException failure) {
-        String message = String.valueOf(failure.getMessage());
-        return code(failure) == 19 && (message.contains("_UNIQUE") || message.contains("_PRIMARYKEY"));
+    public FailureKind kindOf(SQLException failure) {
+        return switch (code(failure)) {
+            case BUSY -> FailureKind.LOCKED_FILE;
+            case 6, 10, 13, 15, CANT_OPEN -> FailureKind.TRANSIENT; // Locks, failed input or output, a full disk.
+            case 18, 20 -> FailureKind.ROW; // A value is too large, or of another type.
+            case 19 -> ofConstraint(String.valueOf(failure.getMessage()));
+            default -> FailureKind.OTHER;
+        };
     }
 
     /** ON DELETE RESTRICT has the result code of a trigger. */
-    @Override
-    public boolean isForeignKeyViolation(SQLException failure) {
-        return code(failure) == 19 && String.valueOf(failure.getMessage()).contains("FOREIGN KEY constraint failed");
-    }
-
-    @Override
-    public boolean isNullViolation(SQLException failure) {
-        return code(failure) == 19 && String.valueOf(failure.getMessage()).contains("_NOTNULL");
+    private static FailureKind ofConstraint(String message) {
+        if (message.contains("FOREIGN KEY constraint failed")) {
+            return FailureKind.FOREIGN_KEY;
+        }
+        if (message.contains("CONSTRAINT_UNIQUE") || message.contains("CONSTRAINT_PRIMARYKEY")) {
+            return FailureKind.DUPLICATE_KEY;
+        }
+        return message.contains("CONSTRAINT_NOTNULL") ? FailureKind.NULL : FailureKind.ROW;
     }
 
     /** Returns the result code without the extension that its upper bits hold. */
@@ -183,9 +138,9 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public String deleteOne(TableName table, String condition) {
-        return "DELETE FROM " + quote(table) + " WHERE _rowid_ = (SELECT _rowid_ FROM " + quote(table) + " WHERE "
-                + condition + " LIMIT 1)";
+    public String deleteOne(TableName table, String where) {
+        return "DELETE FROM " + quote(table) + " WHERE _rowid_ = (SELECT _rowid_ FROM " + quote(table) + where
+                + " LIMIT 1)";
     }
 
     @Override

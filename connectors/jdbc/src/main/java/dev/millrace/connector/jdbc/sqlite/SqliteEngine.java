@@ -43,6 +43,31 @@ final class SqliteEngine extends Engine {
         super(dialect, new SqlTokens.Syntax("'\"`[", false));
     }
 
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT name, CASE WHEN type = 'ANY' AND (SELECT max(strict) FROM pragma_table_list(?2)) THEN '' ELSE type END,
+                  NOT "notnull", dflt_value IS NOT NULL, hidden > 1, FALSE, pk > 0
+                FROM pragma_table_xinfo(?2, COALESCE(?1, 'main')) WHERE hidden <> 1 ORDER BY cid""";
+    }
+
+    /** A key may name its parent in another case, and without the columns of its primary key. */
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT c.name || ' ' || k.id, NULL, c.name, k."from", NULL, p.name, i.name,
+                  TRUE, k.on_delete IN ('RESTRICT', 'NO ACTION')
+                FROM sqlite_master c JOIN pragma_foreign_key_list(c.name) k
+                JOIN sqlite_master p ON p.type = 'table' AND p.name = k."table" COLLATE NOCASE
+                JOIN pragma_table_xinfo(p.name) i ON COALESCE(i.name = k."to" COLLATE NOCASE, i.pk = k.seq + 1)
+                WHERE c.type = 'table' ORDER BY k.seq""";
+    }
+
+    @Override
+    public String shadowTablesQuery() {
+        return "SELECT NULL, name FROM pragma_table_list WHERE type = 'shadow' AND schema = 'main'";
+    }
+
     private static String statement(Handle handle, String name) {
         return handle.select("SELECT sql FROM sqlite_master WHERE name = ?", name)
                 .mapTo(String.class)
@@ -184,6 +209,12 @@ final class SqliteEngine extends Engine {
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
+    /** The driver parses the table's statement, and takes "k collate nocase" for a name. */
+    @Override
+    public List<String> primaryKey(Handle handle, TableName table) {
+        return primaryKey(handle, table.table());
+    }
+
     private static List<String> primaryKey(Handle handle, String table) {
         return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table)
                 .mapTo(String.class)
@@ -230,6 +261,18 @@ final class SqliteEngine extends Engine {
     @Override
     public boolean areOptions(String sql) {
         return OPTIONS.matcher(sql).matches();
+    }
+
+    @Override
+    public String databaseId(Handle handle) {
+        return handle.select("SELECT file FROM pragma_database_list WHERE name = 'main'")
+                .mapTo(String.class)
+                .one();
+    }
+
+    @Override
+    public String differsFromDefault(ColumnDefinition column, String constant) {
+        return dialect.quote(column.name()) + " IS NOT " + constant;
     }
 
     @Override

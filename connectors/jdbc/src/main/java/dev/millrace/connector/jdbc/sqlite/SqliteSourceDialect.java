@@ -1,12 +1,12 @@
 package dev.millrace.connector.jdbc.sqlite;
 
-import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.source.dialect.LooseValues;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.Survey;
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.dialect.LooseValues;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.Survey;
+import dev.millrace.connector.jdbc.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -224,12 +224,12 @@ final class SqliteSourceDialect implements SourceDialect {
     }
 
     @Override
-    public String shadowTablesQuery() {
-        return "SELECT NULL, name FROM pragma_table_list WHERE type = 'shadow' AND schema = 'main'";
+    public boolean countsQuickly() {
+        return true;
     }
 
     @Override
-    public boolean countsQuickly() {
+    public boolean blocksWriters() {
         return true;
     }
 }

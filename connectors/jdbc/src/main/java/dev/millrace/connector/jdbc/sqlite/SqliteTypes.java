@@ -116,6 +116,11 @@ final class SqliteTypes implements SqlTypes {
     }
 
     @Override
+    public boolean enforcesTypes() {
+        return false;
+    }
+
+    @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text) {
             if (column.kind() != Kind.TEXT && NUMBER.matcher(text).matches() && !keepsText(column)) {

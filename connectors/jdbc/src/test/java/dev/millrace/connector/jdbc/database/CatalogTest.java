@@ -2,15 +2,12 @@ package dev.millrace.connector.jdbc.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sql.TableName;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Test;
 
 class CatalogTest {
@@ -18,26 +15,38 @@ class CatalogTest {
     private static final String URL = "jdbc:h2:mem:";
 
     @Test
-    void reads_a_definition_again_if_the_table_is_replaced_meanwhile() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(URL);
-                Statement statement = connection.createStatement()) {
-            statement.execute("create table bills (id int primary key)");
+    void reads_a_definition_again_if_the_table_is_replaced_meanwhile() {
+        try (Database database = Database.connect(new ConnectionConfig(DatabaseTest.settings(URL)))) {
+            database.define("create table bills (id int primary key)");
 
-            Catalog.Table found = Catalog.find(connection, losingTheTableOnce(), TableName.in("PUBLIC", "BILLS"));
+            Catalog.Table found = new Catalog(database, database.dialect(), losingTheTableOnce())
+                    .find(TableName.in("PUBLIC", "BILLS"));
 
             assertThat(found.primaryKey()).containsExactly("ID");
         }
     }
 
-    /** Returns H2's dialect, whose first query looks for the types in a table that is gone. */
-    private static Dialect losingTheTableOnce() {
-        Dialect h2 = Dialects.of(URL);
+    /** Returns a catalog of H2 whose first query looks for the types in a table that is gone. */
+    private static Engine losingTheTableOnce() {
+        Engine h2 = Dialects.of(URL).engine();
         var first = new AtomicBoolean(true);
-        return (Dialect) Proxy.newProxyInstance(
-                Dialect.class.getClassLoader(),
-                new Class<?>[] {Dialect.class},
-                (proxy, method, arguments) -> method.getName().equals("columnsQuery") && first.getAndSet(false)
+        return new Engine(h2.dialect(), null) {
+            @Override
+            public String columnsQuery() {
+                return first.getAndSet(false)
                         ? h2.columnsQuery().replace("C.TABLE_NAME, 'TABLE'", "'GONE', 'TABLE'")
-                        : method.invoke(h2, arguments));
+                        : h2.columnsQuery();
+            }
+
+            @Override
+            public String foreignKeysQuery() {
+                return h2.foreignKeysQuery();
+            }
+
+            @Override
+            public Found read(Handle handle, TableName table, Omissions omissions) {
+                return h2.read(handle, table, omissions);
+            }
+        };
     }
 }

@@ -9,7 +9,6 @@ import com.github.shyiko.mysql.binlog.network.protocol.command.Command;
 import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogCommand;
 import com.github.shyiko.mysql.binlog.network.protocol.command.DumpBinaryLogGtidCommand;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.Database;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -52,7 +51,7 @@ final class DumpConnection implements AutoCloseable {
     private int checksumBytes;
 
     DumpConnection(ConnectionConfig config) throws SQLException {
-        connection = Database.open(config, Map.of());
+        connection = config.open(Map.of());
     }
 
     /** Asks for the transactions that are not among the GTIDs; without these, for the log from a place on. */

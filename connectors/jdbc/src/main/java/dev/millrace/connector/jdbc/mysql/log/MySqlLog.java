@@ -70,7 +70,7 @@ public final class MySqlLog implements ChangeLog {
             if (cause == null
                     || cause.getErrorCode() <= 0
                     || cause.getErrorCode() == DumpConnection.UNREADABLE
-                    || config.dialect().isTransient(cause)) {
+                    || config.dialect().kindOf(cause).isTransient()) {
                 throw e;
             }
             if (!Server.isDenied(e)) {

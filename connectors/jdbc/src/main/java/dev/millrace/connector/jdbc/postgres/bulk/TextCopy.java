@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.postgres.bulk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,7 +30,7 @@ final class TextCopy {
             if (value == null) {
                 escape('N', out);
             } else {
-                text(PostgresText.of(value).getBytes(UTF_8), out);
+                text(SqlText.canonical(value).getBytes(UTF_8), out);
             }
             out.reserve(1).put((byte) (i == values.length - 1 ? '\n' : '\t'));
         }

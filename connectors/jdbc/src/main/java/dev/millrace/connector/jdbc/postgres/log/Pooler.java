@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
@@ -33,7 +32,7 @@ final class Pooler {
      * @param hasWorked whether the mirror has read the log before, and so retries and keeps its slot
      */
     static void requireRoom(ConnectionConfig config, boolean hasWorked) throws SQLException, NoLogException {
-        try (Connection probe = Database.open(config, Map.of("socketTimeout", TIMEOUT_SECONDS))) {
+        try (Connection probe = config.open(Map.of("socketTimeout", TIMEOUT_SECONDS))) {
             new Queries(probe).run("SELECT 1");
         } catch (SQLException e) {
             if (!(e.getCause() instanceof SocketTimeoutException)) {

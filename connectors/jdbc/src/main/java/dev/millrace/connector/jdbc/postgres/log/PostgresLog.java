@@ -127,7 +127,7 @@ public final class PostgresLog implements ChangeLog {
     }
 
     private Queries connect(Map<String, String> properties) throws SQLException {
-        Connection connection = Database.open(config, properties);
+        Connection connection = config.open(properties);
         connections.add(connection);
         return new Queries(connection);
     }

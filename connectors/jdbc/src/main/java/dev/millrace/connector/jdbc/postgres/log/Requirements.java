@@ -61,7 +61,7 @@ final class Requirements {
                     + ";");
         }
         // A pooler takes replication for a violation of the protocol.
-        if (config.dialect().isTransient(failure) && !state.equals("08P01")) {
+        if (config.dialect().kindOf(failure).isTransient() && !state.equals("08P01")) {
             throw failure;
         }
         return new NoLogException(

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.database.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ public final class SlotRelease {
     public static List<String> run(ConnectionConfig config, SlotOwner mirror, Map<String, ?> position) {
         String name = PostgresLog.storedSlot(position);
         // The timeout ends the wait for a pool whose last connection the mirror's task holds.
-        try (Connection connection = Database.open(config, Map.of("socketTimeout", "15"))) {
+        try (Connection connection = config.open(Map.of("socketTimeout", "15"))) {
             var sql = new Queries(connection);
             name = mirror.slotName(sql, position);
             List<String> lines = new ArrayList<>();

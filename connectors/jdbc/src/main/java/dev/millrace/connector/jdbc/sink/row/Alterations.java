@@ -62,8 +62,7 @@ public final class Alterations {
             List<Column> missing = shape.inputs().stream()
                     .map(Shape.Input::column)
                     .filter(column ->
-                            Catalog.match(column.name(), table.columns().keySet()) == null
-                                    && obstacleToAddition(table, column, shape) == null)
+                            table.column(column.name()) == null && obstacleToAddition(table, column, shape) == null)
                     .toList();
             if (!missing.isEmpty()) {
                 evolve(table, missing, shape);
@@ -98,13 +97,7 @@ public final class Alterations {
                 .map(changed -> changed.columns().get(column))
                 .filter(TableColumn::nullable)
                 .isPresent();
-        String query = dialect.definitionQuery(table);
-        String definition = query == null
-                ? ""
-                : database.call(handle -> handle.createQuery(query)
-                        .map((row, context) -> row.getString(2))
-                        .one());
-        define(dialect.allowNull(table, column, definition), isNullable);
+        define(database.call(handle -> dialect.engine().allowNull(handle, table, column)), isNullable);
         if (!isNullable.getAsBoolean()) {
             return false;
         }
@@ -136,7 +129,7 @@ public final class Alterations {
         List<Column> ordered = columns.stream()
                 .sorted(Comparator.comparingInt(column -> order.indexOf(column.name())))
                 .toList();
-        String sql = dialect.createTable(name, ordered, keys, rules.zone());
+        String sql = dialect.engine().createTable(name, ordered, keys, rules.zone());
         LOG.info(
                 "creates table={} columns={}",
                 name,
@@ -178,10 +171,9 @@ public final class Alterations {
                             : column.type(),
                     false);
             LOG.info("adds table={} column={}", table.name(), Printable.line(real.name()));
-            String sql = dialect.addColumn(table.name(), real, rules.zone());
+            String sql = dialect.engine().addColumn(table.name(), real, rules.zone());
             Runnable plain = () -> define(sql, () -> tables.read(shape.table())
-                    .filter(changed ->
-                            Catalog.match(real.name(), changed.columns().keySet()) != null)
+                    .filter(changed -> changed.column(real.name()) != null)
                     .isPresent());
             if (described == null) {
                 plain.run();
@@ -250,6 +242,6 @@ public final class Alterations {
     }
 
     String created(String name) {
-        return rules.foldsNames() ? database.call(handle -> Catalog.folded(handle.getConnection(), name)) : name;
+        return rules.foldsNames() ? database.catalog().folded(name) : name;
     }
 }

@@ -1,9 +1,8 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
@@ -30,8 +29,8 @@ public final class ColumnText {
     /** Writes one of the driver's values, or the database's text of a value. */
     public static String of(Dialect dialect, ColumnType type, Object value) {
         try {
-            if (dialect instanceof SqliteDialect) {
-                return ofSqlite(type, value);
+            if (!dialect.types().enforcesTypes()) {
+                return ofAnyType(type, value);
             }
             return switch (type.kind()) {
                 case WHOLE_NUMBER, DECIMAL -> number(value);
@@ -49,7 +48,7 @@ public final class ColumnText {
                 case TEXT -> text(value);
                 case PADDED_TEXT -> withoutPadding(text(value));
                 case JSON -> document(text(value));
-                default -> type.isTemporal() ? time(value) : PostgresText.of(value);
+                default -> type.isTemporal() ? time(value) : SqlText.canonical(value);
             };
         } catch (ValueException | NumberFormatException e) {
             return text(value); // Such as a zero date, which has only this form.
@@ -57,7 +56,7 @@ public final class ColumnText {
     }
 
     /** Any column takes any type, and a float without a fraction may become a whole number. */
-    private static String ofSqlite(ColumnType type, Object value) throws ValueException {
+    private static String ofAnyType(ColumnType type, Object value) throws ValueException {
         if (value instanceof Double number && Math.rint(number) == number && Math.abs(number) < 0x1p63) {
             return Long.toString(number.longValue());
         }
@@ -66,7 +65,7 @@ public final class ColumnText {
         }
         return value instanceof String text && type.kind() == ColumnType.Kind.JSON
                 ? document(text)
-                : PostgresText.of(value);
+                : SqlText.canonical(value);
     }
 
     private static String number(Object value) {
@@ -114,7 +113,7 @@ public final class ColumnText {
     }
 
     private static String time(Object value) throws ValueException {
-        return PostgresText.of(
+        return SqlText.canonical(
                 value instanceof String text ? Objects.requireNonNullElse(TimeText.parse(text), value) : value);
     }
 

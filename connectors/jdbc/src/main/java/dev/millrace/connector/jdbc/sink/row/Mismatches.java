@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.h2.H2Dialect;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
@@ -205,7 +204,7 @@ public final class Mismatches {
         return switch (given) {
             case STRUCT, MAP -> !engine.dialect().types().holdsDocuments(column);
             case ARRAY -> !engine.dialect().types().holdsDocuments(column) && column.element() == null;
-            case BYTES -> column.isTemporal() && engine.addsConstraints();
+            case BYTES -> column.isTemporal() && engine.dialect().types().enforcesTypes();
 
             default -> false;
         };
@@ -233,21 +232,17 @@ public final class Mismatches {
                         || (ConnectTypes.hasFractions(field) && column.kind() == Kind.WHOLE_NUMBER));
     }
 
-    /** H2 and the results of queries need none. For MySQL any unique key counts, but a shorter one would merge rows. */
+    /** The results of queries need none, nor do the upserts of some databases. But a shorter one would merge rows. */
     private boolean lacksUniqueKey(Catalog.Table existing, List<String> key, boolean isSearched) {
-        if (isSearched
-                || engine.dialect() instanceof H2Dialect
-                || engine.dialect().upsertsWithoutKey()) {
+        if (isSearched || engine.dialect().keylessUpsert() != Dialect.KeylessUpsert.FAILS) {
             List<String> own = existing.primaryKey();
             return !own.isEmpty() && own.size() < key.size() && key.containsAll(own);
         }
-        TableName table = existing.name();
-        return database.describe(handle -> Catalog.find(handle.getConnection(), engine.dialect(), table, Catalog.STORED)
-                        != null
-                && handle.inTransaction(open -> engine.read(open, table, new Omissions())).constraints().stream()
+        return existing.isStored()
+                && database.catalog().definition(existing.name(), new Omissions()).constraints().stream()
                         .noneMatch(each -> each.kind().refusesRows()
                                 && each.parent() == null
-                                && Set.copyOf(each.columns()).equals(Set.copyOf(key))));
+                                && Set.copyOf(each.columns()).equals(Set.copyOf(key)));
     }
 
     private static String place(TableName table, TableColumn column) {

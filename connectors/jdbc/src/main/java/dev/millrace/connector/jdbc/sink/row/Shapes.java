@@ -1,7 +1,8 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.row.Shape.Source;
 import dev.millrace.connector.jdbc.sql.Column;
@@ -16,6 +17,7 @@ import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
@@ -202,9 +204,7 @@ final class Shapes {
     private String keyColumn(SinkRecord record, TableName wanted) throws RowException {
         String name = KeyColumn.of(record);
         Catalog.Table table = tables.find(wanted);
-        if (table != null
-                && table.primaryKey().size() == 1
-                && (name == null || Catalog.match(name, table.columns().keySet()) == null)) {
+        if (table != null && table.primaryKey().size() == 1 && (name == null || table.column(name) == null)) {
             name = table.primaryKey().get(0);
         }
         if (name == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
@@ -264,13 +264,19 @@ final class Shapes {
             boolean wantsNearest =
                     switch (ConnectTypes.valueType(field.schema())) {
                         case DURATION, INTERVAL, UUID -> ResultKey.NAME.equals(struct.name());
-                        case JSON -> Engine.keepsJsonText(DefinedTable.in(struct), field.name());
+                        case JSON -> keepsJsonText(DefinedTable.in(struct), field.name());
                         default -> false;
                     };
             return wantsNearest ? NearestType.mark(field.schema()) : field.schema();
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
+    }
+
+    private static boolean keepsJsonText(@Nullable DefinedTable source, String column) {
+        ColumnDefinition definition = source == null ? null : source.columns().get(column);
+        Dialect dialect = source == null ? null : Dialects.named(source.table().engine());
+        return definition != null && (dialect == null || dialect.engine().keepsJsonText(definition.type()));
     }
 
     private @Nullable Object withDefault(Struct struct, Field field) {
@@ -300,7 +306,7 @@ final class Shapes {
                     + " to take one from; create the table, or name the types with schemaless.fields");
         }
         for (String name : namesOf(value)) {
-            if (Catalog.match(name, table.columns().keySet()) != null) {
+            if (table.column(name) != null) {
                 inputs.put(name, ofTable(name, entry(SinkRecord::value, name)));
             } else if (fields.includes(name)) {
                 throw new RowException("table " + wanted + " has no column for field '" + name
@@ -331,7 +337,7 @@ final class Shapes {
             }
         }
         Catalog.Table table = tables.find(wanted);
-        if (table != null && Catalog.match(name, table.columns().keySet()) != null) {
+        if (table != null && table.column(name) != null) {
             return ofTable(name, source);
         }
         Schema.Type type =

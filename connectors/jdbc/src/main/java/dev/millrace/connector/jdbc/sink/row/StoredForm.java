@@ -2,15 +2,10 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.mysql.MySqlDialect;
-import dev.millrace.connector.jdbc.postgres.PostgresText;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.TimeText;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
@@ -18,9 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the form in which a column will hold a value. Where only the database knows it, as for an interval, that is asked. One thread. */
 final class StoredForm {
@@ -48,7 +41,7 @@ final class StoredForm {
 
     /** @param wasList whether the sink has written the value from a list */
     Object of(Object value, boolean wasList) {
-        if (dialect instanceof SqliteDialect) {
+        if (!dialect.types().enforcesTypes()) {
             return value;
         }
         return switch (type.kind()) {
@@ -58,7 +51,8 @@ final class StoredForm {
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE ->
                 isCommonTime(value) ? value : cast(value);
             case BITS -> value instanceof Number ? value : cast(value);
-            case ENUM -> dialect instanceof MySqlDialect ? members(value.toString()) : cast(value);
+            case ENUM ->
+                Objects.requireNonNullElseGet(dialect.types().storedLabel(type, value.toString()), () -> cast(value));
             case ARRAY ->
                 wasList && value instanceof String text && hasPlainElements() ? withoutQuotes(text) : cast(value);
             case INTERVAL -> cast(value);
@@ -89,29 +83,11 @@ final class StoredForm {
                 .replaceAll(element -> NEEDS_NO_QUOTES.matcher(element.group(1)).matches() ? "$1" : "$0");
     }
 
-    /** MySQL takes the members of an ENUM or SET in any case and order, and can't cast to them. */
-    private String members(String text) {
-        String declared = type.name();
-        Map<Integer, String> found = new TreeMap<>();
-        for (String member : declared.regionMatches(true, 0, "set", 0, 3) ? text.split(",", -1) : new String[] {text}) {
-            String quoted = "'" + member.stripTrailing() + "'";
-            int start = declared.indexOf(quoted);
-            for (int i = 0; start < 0 && i < declared.length(); i++) {
-                start = declared.regionMatches(true, i, quoted, 0, quoted.length()) ? i : start;
-            }
-            if (start < 0) {
-                return text;
-            }
-            found.put(start, declared.substring(start + 1, start + quoted.length() - 1));
-        }
-        return String.join(",", found.values());
-    }
-
     private String cast(Object value) {
-        String text = value instanceof Object[] array ? Arrays.deepToString(array) : PostgresText.of(value);
+        String text = value instanceof Object[] array ? Arrays.deepToString(array) : SqlText.canonical(value);
         String answer = answers.get(text);
         if (answer == null) {
-            answer = Objects.requireNonNullElse(ask(value), text);
+            answer = database.unlessRefused(() -> ask(value).orElse(text)).orElse(text);
             unchangedAnswers = unchangedAnswers >= 0 && answer.equals(text) ? unchangedAnswers + 1 : -1;
             if (answers.size() < ANSWERS_MAX
                     && text.length() <= REMEMBERED_CHARACTERS_MAX
@@ -122,21 +98,8 @@ final class StoredForm {
         return answer;
     }
 
-    /** Returns null for a value that the column refuses. */
-    private @Nullable String ask(Object value) {
-        return database.call(handle -> {
-                    try (PreparedStatement query = handle.getConnection().prepareStatement(dialect.storedText(type))) {
-                        query.setObject(1, dialect.types().parameter(value));
-                        try (ResultSet result = query.executeQuery()) {
-                            return Optional.ofNullable(result.next() ? result.getString(1) : null);
-                        }
-                    } catch (SQLException e) {
-                        if (dialect.isTransient(e)) {
-                            throw e;
-                        }
-                        return Optional.<String>empty();
-                    }
-                })
-                .orElse(null);
+    private Optional<String> ask(Object value) {
+        return database.call(
+                handle -> new ValueStatements(handle.getConnection(), dialect).text(dialect.storedText(type), value));
     }
 }

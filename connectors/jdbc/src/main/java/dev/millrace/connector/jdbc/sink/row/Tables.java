@@ -16,7 +16,6 @@ import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.table.ColumnDefinition;
-import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -136,7 +135,7 @@ public final class Tables {
     }
 
     List<String> orderedPrimaryKey(Catalog.Table table) {
-        return database.describe(handle -> Catalog.primaryKey(handle, dialect, table.name()));
+        return database.catalog().orderedPrimaryKey(table.name());
     }
 
     /** Returns whether {@link #separateKey} works for the tables that this sink creates. */
@@ -202,8 +201,8 @@ public final class Tables {
     }
 
     /** Returns whether it has dropped constraints of its own that may have refused a row. They come back after the load. */
-    public boolean suspendConstraints(TableName table, SQLException refusal) {
-        return described != null && described.suspendConstraints(table, refusal);
+    public boolean suspendConstraints(TableName table) {
+        return described != null && described.suspendConstraints(table);
     }
 
     /** Returns whether a table's columns may lose their NOT NULL. */
@@ -247,9 +246,7 @@ public final class Tables {
             List<Column> missing = new ArrayList<>();
             List<TableColumn> columns = new ArrayList<>();
             for (Shape.Input input : shape.inputs()) {
-                String name =
-                        Catalog.match(input.column().name(), table.columns().keySet());
-                TableColumn column = name == null ? null : table.columns().get(name);
+                TableColumn column = table.column(input.column().name());
                 if (column == null) {
                     missing.add(input.column());
                 } else {
@@ -319,7 +316,7 @@ public final class Tables {
 
     /** Refuses upserts that the database would merge or turn into inserts silently. A view has the keys of its table. */
     void requireUniqueKey(Target target) {
-        if (!dialect.upsertsWithoutKey()) {
+        if (dialect.keylessUpsert() != Dialect.KeylessUpsert.ADDS_A_ROW) {
             return;
         }
         List<String> own = target.definition().primaryKey();
@@ -331,10 +328,9 @@ public final class Tables {
                     "table " + target.table() + " has the key " + own + ", which would merge rows with the key "
                             + target.identity() + "; drop the table, or give it that key"));
         }
-        boolean lacksKey = database.call(
-                handle -> Catalog.indexes(handle.getConnection(), dialect, target.table()).values().stream()
-                                .allMatch(unique -> Collections.disjoint(unique, target.names()))
-                        && Catalog.find(handle.getConnection(), dialect, target.table(), Set.of("VIEW")) == null);
+        boolean lacksKey = !target.definition().type().equals("VIEW")
+                && database.catalog().indexes(target.table()).values().stream()
+                        .allMatch(unique -> Collections.disjoint(unique, target.names()));
         if (lacksKey) {
             throw new ConnectException("table " + target.table() + ": " + Dialect.NO_UNIQUE_KEY);
         }
@@ -344,7 +340,7 @@ public final class Tables {
     public boolean isEmpty(SinkRecord record) {
         try {
             return read(of(record))
-                    .map(table -> !database.call(handle -> Catalog.hasRows(handle, dialect, table.name())))
+                    .map(table -> !database.catalog().hasRow(table.name(), "1 = 1"))
                     .orElse(true);
         } catch (RowException e) {
             throw new ConnectException("topic " + record.topic() + ": " + e.reason(), e);
@@ -388,7 +384,6 @@ public final class Tables {
     }
 
     Optional<Catalog.Table> read(TableName wanted) {
-        return database.describe(
-                handle -> Optional.ofNullable(Catalog.find(handle.getConnection(), dialect, wanted, rules.types())));
+        return Optional.ofNullable(database.catalog().find(wanted, rules.types()));
     }
 }

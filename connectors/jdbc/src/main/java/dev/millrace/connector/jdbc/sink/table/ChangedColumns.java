@@ -83,8 +83,7 @@ public final class ChangedColumns {
         TableColumn key = table.primaryKey().size() == 1
                 ? table.columns().get(table.primaryKey().get(0))
                 : null;
-        boolean isNew =
-                fields.contains(name) && Catalog.match(name, table.columns().keySet()) == null;
+        boolean isNew = fields.contains(name) && table.column(name) == null;
         MadeColumn made = key != null && isNew && Catalog.match(key.name(), fields) == null
                 ? growth.made(table.name(), key)
                 : null;
@@ -111,8 +110,7 @@ public final class ChangedColumns {
 
     /** The sink then misses the column, and adds it. */
     private void setAside(Catalog.Table table, MadeColumn column, String followed) {
-        String name = statements.oldName(
-                column.name(), taken -> Catalog.match(taken, table.columns().keySet()) != null);
+        String name = statements.oldName(column.name(), taken -> table.column(taken) != null);
         rename(table.name(), column, name);
         LOG.warn(
                 "Column '{}' of table {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",

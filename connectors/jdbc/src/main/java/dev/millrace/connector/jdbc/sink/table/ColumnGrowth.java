@@ -150,7 +150,7 @@ public final class ColumnGrowth {
 
     /** Notes a column that the sink has added or widened. */
     void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
-        String id = statements.database().call(handle -> engine.tableId(handle, note.name()));
+        String id = statements.database().catalog().idOf(note.name());
         Made before =
                 note.made() == null || !notes.isStillMade(note) ? new Made(id, List.of(), List.of(), "") : note.made();
         Made made = before.with(column);
@@ -185,9 +185,7 @@ public final class ColumnGrowth {
                     columns.add(column.with(present.type().name()));
                 }
             }
-            String id = made.id().isEmpty()
-                    ? statements.database().call(handle -> engine.tableId(handle, name))
-                    : made.id();
+            String id = made.id().isEmpty() ? statements.database().catalog().idOf(name) : made.id();
             notes.put(new TableNote(
                     note.origin(),
                     table.name().parts(),

@@ -231,8 +231,7 @@ public final class Completion {
                 return;
             }
             reason = " (" + database.explain(refusal) + ")";
-            SQLException failure = Database.cause(refusal);
-            waits = failure != null && engine.isOfConstraint(failure);
+            waits = database.kindOf(refusal).isOfConstraint();
         }
         if (!waits) {
             work.left().remove(constraint);

@@ -153,16 +153,12 @@ record ConstraintSql(Engine engine, boolean own) {
     }
 
     String list(List<String> names) {
-        return names.stream().map(engine.dialect()::quote).collect(Collectors.joining(", ", "(", ")"));
+        return "(" + engine.dialect().list(names) + ")";
     }
 
     /** Returns the table's columns of these names; none if one is missing. */
     private static List<TableColumn> columns(List<String> names, Catalog.Table table) {
-        List<TableColumn> found = names.stream()
-                .flatMap(name ->
-                        Stream.ofNullable(Catalog.match(name, table.columns().keySet())))
-                .map(name -> Objects.requireNonNull(table.columns().get(name)))
-                .toList();
+        List<TableColumn> found = table.columns(names);
         return found.size() == names.size() ? found : List.of();
     }
 }

@@ -14,7 +14,6 @@ import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Sequence;
 import dev.millrace.rows.table.TableDefinition;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,11 +88,9 @@ public final class DescribedTables {
         return growth;
     }
 
-    /** Drops the constraints that the sink has given a table, if one may have refused a row. Returns whether there were any. */
-    public boolean suspendConstraints(TableName table, SQLException refusal) {
-        return engine.isOfConstraint(refusal)
-                && growth.maker(table) != null
-                && new Suspension(statements, notes).suspend(table);
+    /** Drops the constraints that the sink has given a table. Returns whether there were any. */
+    public boolean suspendConstraints(TableName table) {
+        return growth.maker(table) != null && new Suspension(statements, notes).suspend(table);
     }
 
     public boolean separatesKeys() {
@@ -174,8 +171,7 @@ public final class DescribedTables {
     }
 
     private TableName oldName(TableName table) {
-        String schema =
-                table.parts().size() > 1 ? table.parts().get(table.parts().size() - 2) : null;
+        String schema = table.schema();
         return TableName.in(
                 schema,
                 statements.oldName(table.table(), taken -> statements.find(TableName.in(schema, taken)) != null));
@@ -376,7 +372,7 @@ public final class DescribedTables {
             Optional.ofNullable(formerGrants.remove(created.name()))
                     .ifPresent(grants -> grants.forEach(statements::attempt));
             TableNote.Made made = new TableNote.Made(
-                    statements.database().call(handle -> engine.tableId(handle, created.name())),
+                    statements.database().catalog().idOf(created.name()),
                     created.columns().values().stream()
                             .map(column -> announced(column.name(), defined)
                                     .with(column.type().name()))

@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sqlite.SqliteDialect;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
@@ -42,7 +41,7 @@ final class GrownTypes {
 
     GrownTypes(Dialect dialect) {
         this.types = dialect.types();
-        this.hasOnlyLongs = dialect instanceof SqliteDialect;
+        this.hasOnlyLongs = !dialect.types().enforcesTypes();
     }
 
     /** Returns whether the database would refuse a value that the sink leaves to it. */

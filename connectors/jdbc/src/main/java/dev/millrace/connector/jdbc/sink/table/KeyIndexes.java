@@ -40,18 +40,14 @@ public final class KeyIndexes {
         if (hasKey(table)) {
             return;
         }
-        List<TableColumn> columns = key.stream()
-                .flatMap(name -> Stream.ofNullable(
-                        table.columns().get(Catalog.match(name, table.columns().keySet()))))
-                .limit(COLUMNS_MAX)
-                .toList();
+        List<TableColumn> columns =
+                table.columns(key).stream().limit(COLUMNS_MAX).toList();
         List<String> parts = dialect.keyIndex(columns);
         boolean isWhole = columns.size() == key.size()
                 && parts.equals(
                         Dialect.names(columns).stream().map(dialect::quote).toList());
         // A table that was set aside keeps the name of its index.
-        String id = table.name()
-                + statements.database().call(handle -> statements.engine().tableId(handle, table.name()));
+        String id = table.name() + statements.database().catalog().idOf(table.name());
         JdbiException refusal = parts.isEmpty()
                 ? null
                 : statements.attempt("CREATE " + (isWhole ? "UNIQUE " : "") + "INDEX "
@@ -96,7 +92,7 @@ public final class KeyIndexes {
     }
 
     private Map<String, Set<String>> read(Catalog.Table table) {
-        return statements.database().describe(handle -> Catalog.indexes(handle.getConnection(), dialect, table.name()));
+        return statements.database().catalog().indexes(table.name());
     }
 
     private static String prefixOf(List<String> key) {

@@ -10,10 +10,7 @@ import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jdbi.v3.core.JdbiException;
@@ -91,7 +88,7 @@ record Statements(Database database, Engine engine) {
 
     /** Returns whether a schema exists by now. */
     boolean createSchema(String name) {
-        return database.call(handle -> Catalog.hasSchema(handle.getConnection(), name))
+        return database.catalog().hasSchema(name)
                 || (engine.dialect().tooLong(name) == null
                         && attempt("CREATE SCHEMA IF NOT EXISTS "
                                         + engine.dialect().quote(name))
@@ -99,28 +96,18 @@ record Statements(Database database, Engine engine) {
     }
 
     Catalog.@Nullable Table find(TableName table) {
-        return database.describe(
-                        handle -> Optional.ofNullable(Catalog.find(handle.getConnection(), engine.dialect(), table)))
-                .orElse(null);
+        return database.catalog().find(table);
     }
 
     /** A table that the user may only write counts as filled. */
     boolean hasRows(TableName table) {
-        try {
-            return database.call(handle -> Catalog.hasRows(handle, engine.dialect(), table));
-        } catch (JdbiException e) {
-            if (database.isTransient(e)) {
-                throw e;
-            }
-            LOG.debug("table not read: error={}", database.explain(e));
-            return true;
-        }
+        return database.unlessRefused(() -> database.catalog().hasRow(table, "1 = 1"))
+                .orElse(true);
     }
 
     /** Returns nothing for a view, or if the catalog can't be read. */
     Engine.Found read(TableName table) {
-        AtomicReference<Engine.Found> found = new AtomicReference<>(Engine.Found.NOTHING);
-        attempt(handle -> found.set(engine.readAny(handle, table, new Omissions())));
-        return Objects.requireNonNull(found.get());
+        return database.unlessRefused(() -> database.catalog().definition(table, new Omissions()))
+                .orElse(Engine.Found.NOTHING);
     }
 }

@@ -142,7 +142,7 @@ final class TableCreation {
         }
         items.addAll(sortConstraints(attempt));
         before.add("CREATE TABLE " + engine.dialect().quote(table.name()) + " (" + String.join(", ", items) + ")"
-                + engine.dialect().tableOptions() + options(attempt));
+                + engine.tableOptions() + options(attempt));
         before.addAll(after);
         return before;
     }

@@ -2,11 +2,11 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.table.RecordJson;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class TableNotes {
     }
 
     private String idOf(TableName table) {
-        return database.call(handle -> dialect.engine().tableId(handle, table));
+        return database.catalog().idOf(table);
     }
 
     String storeId() {
@@ -162,8 +162,7 @@ public final class TableNotes {
             try {
                 database.transaction(handle -> write(handle, store, note));
             } catch (JdbiException e) {
-                SQLException failure = Database.cause(e);
-                if (failure == null || !dialect.isDuplicateKey(failure)) {
+                if (database.kindOf(e) != FailureKind.DUPLICATE_KEY) {
                     throw e;
                 }
                 // Another task has just written its first note.

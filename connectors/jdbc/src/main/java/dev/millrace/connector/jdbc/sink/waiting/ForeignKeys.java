@@ -1,17 +1,14 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
-import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableName;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,25 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jdbi.v3.core.HandleCallback;
-import org.jdbi.v3.core.JdbiException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the database which rows its foreign keys would refuse, many rows in one query. The answers only save attempts: the
  * database's own checks decide about each row.
  */
 public final class ForeignKeys {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ForeignKeys.class);
     private static final int LINKS_PER_QUERY = 100;
 
     private final Database database;
     private final Dialect dialect;
     private final Map<TableName, List<ForeignKey>> byTable = new HashMap<>();
-    private @Nullable Set<ForeignKey> all;
+    private @Nullable List<ForeignKey> all;
 
     public ForeignKeys(Database database, Dialect dialect) {
         this.database = database;
@@ -51,7 +43,9 @@ public final class ForeignKeys {
 
     /** Returns the keys from and to a table. */
     public List<ForeignKey> of(TableName table) {
-        Set<ForeignKey> keys = all == null ? ask(handle -> Catalog.foreignKeys(handle.getConnection(), dialect)) : all;
+        List<ForeignKey> keys = all == null
+                ? database.unlessRefused(database.catalog()::foreignKeys).orElse(List.of())
+                : all;
         all = keys;
         return byTable.computeIfAbsent(table, wanted -> keys.stream()
                 .filter(key -> key.child().equals(wanted) || key.parent().equals(wanted))
@@ -83,48 +77,24 @@ public final class ForeignKeys {
                 .values()) {
             for (int from = 0; from < alike.size(); from += LINKS_PER_QUERY) {
                 List<Link> some = alike.subList(from, Math.min(alike.size(), from + LINKS_PER_QUERY));
-                unmet.addAll(ask(handle -> unmet(handle.getConnection(), some)));
+                // The user may lack the right to read the table, or a value may be wrong. Attempts then find the rows.
+                database.unlessRefused(() -> ask(some)).ifPresent(unmet::addAll);
             }
         }
         return unmet;
     }
 
-    private Set<Link> unmet(Connection connection, List<Link> alike) throws SQLException {
+    private List<Link> ask(List<Link> alike) {
         ForeignKey key = alike.get(0).key();
         boolean toChildren = alike.get(0).toChildren();
-        String sql = toChildren
-                ? dialect.exists(key.child(), key.childColumns(), alike.size())
-                : dialect.exists(key.parent(), key.parentColumns(), alike.size());
-        Set<Link> unmet = new HashSet<>();
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            int parameter = 1;
-            for (Link link : alike) {
-                for (Object value : link.values().values()) {
-                    query.setObject(parameter++, dialect.types().parameter(value));
-                }
-            }
-            try (ResultSet found = query.executeQuery()) {
-                found.next();
-                for (int i = 0; i < alike.size(); i++) {
-                    if (found.getBoolean(i + 1) == toChildren) {
-                        unmet.add(alike.get(i));
-                    }
-                }
-            }
-        }
-        return unmet;
-    }
-
-    /** Returns nothing when the user may not read the table, or a value is wrong. The rows are then found by attempts. */
-    private <T> Set<T> ask(HandleCallback<Set<T>, SQLException> query) {
-        try {
-            return database.call(query);
-        } catch (JdbiException e) {
-            if (database.isTransient(e)) {
-                throw e;
-            }
-            LOG.debug("foreign keys not looked up: error={}", database.explain(e));
-            return Set.of();
-        }
+        TableName table = toChildren ? key.child() : key.parent();
+        String where = dialect.where(toChildren ? key.childColumns() : key.parentColumns());
+        var keys = alike.stream().map(link -> link.values().values()).toList();
+        BitSet found =
+                database.call(handle -> new ValueStatements(handle.getConnection(), dialect).exist(table, where, keys));
+        return IntStream.range(0, alike.size())
+                .filter(i -> found.get(i) == toChildren)
+                .mapToObj(alike::get)
+                .toList();
     }
 }

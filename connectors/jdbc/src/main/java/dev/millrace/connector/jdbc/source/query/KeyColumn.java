@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.rows.Printable;
 import java.math.BigDecimal;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import java.sql.ResultSet;
@@ -30,7 +30,7 @@ public record KeysetQueries(Relation relation, @Nullable String filter, List<Key
                     .plus(") sorted LEFT JOIN " + relation.sql() + " " + Relation.ALIAS + " ON " + rowId
                             + " = sorted.id");
         }
-        return selection.select(keyValues(), rows);
+        return selection.select(keyValues(), rows, dialect);
     }
 
     Sql keys(Range range, int limit) {
@@ -53,7 +53,8 @@ public record KeysetQueries(Relation relation, @Nullable String filter, List<Key
         boolean isWholeQuery = key.isEmpty() && filter == null && relation.table() == null;
         return selection.select(
                 keyValues(),
-                isWholeQuery ? Sql.of(Relation.from(null, dialect.ordered(relation.sql()))) : from(conditions(of)));
+                isWholeQuery ? Sql.of(Relation.from(null, dialect.ordered(relation.sql()))) : from(conditions(of)),
+                dialect);
     }
 
     /** Returns the statement for the size of a group's widest row. */

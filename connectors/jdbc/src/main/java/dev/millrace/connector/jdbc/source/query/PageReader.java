@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.Transfer;
 import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Page;

@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;

@@ -3,16 +3,14 @@ package dev.millrace.connector.jdbc.source.query;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.Survey;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.Survey;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
-import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -23,64 +21,39 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds and describes the relations of a database. */
+/** Describes the results of tables and queries. */
 public record Relations(Session session, Dialect dialect) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relations.class);
 
-    /** The type of a table in which the database keeps an index, such as those of SQLite's FTS5. */
-    public static final String SHADOW = "SHADOW TABLE";
-
     /** Bounds the time before a table's first row. A later value that needs another type gets it in its record. */
     private static final int SURVEYED_ROWS_MAX = 1_000_000;
 
-    private static final Set<String> SYSTEM_SCHEMAS =
-            Set.of("information_schema", "pg_catalog", "mysql", "performance_schema", "sys");
-
-    /**
-     * Lists the users' tables with their types, as {@link Catalog#tableType} names them.
-     *
-     * @param catalog null for the connection's own
-     * @param schemaPattern as in LIKE; null for all
-     */
+    /** Returns the result of {@link Catalog#list}, with the name of the database. */
     public Map<QualifiedName, String> list(@Nullable String catalog, @Nullable String schemaPattern) {
-        Set<TableName> shadows = tables(session.dialect().shadowTablesQuery());
-        return session.database().call(handle -> {
-            Connection connection = handle.getConnection();
-            String database = dialect.schemasAreCatalogs() ? null : connection.getCatalog();
-            Map<QualifiedName, String> tables = new LinkedHashMap<>();
-            try (ResultSet rows = connection
-                    .getMetaData()
-                    .getTables(catalog == null ? connection.getCatalog() : catalog, schemaPattern, "%", null)) {
-                while (rows.next()) {
-                    String schema = rows.getString(dialect.schemasAreCatalogs() ? "TABLE_CAT" : "TABLE_SCHEM");
-                    TableName table = TableName.in(schema, rows.getString("TABLE_NAME"));
-                    boolean system = schema != null && SYSTEM_SCHEMAS.contains(schema.toLowerCase(Locale.ROOT));
-                    if (!system) {
-                        tables.put(
-                                new QualifiedName(database, table),
-                                shadows.contains(table) ? SHADOW : Catalog.tableType(rows));
-                    }
-                }
-            }
-            return tables;
-        });
+        String database = dialect.schemasAreCatalogs()
+                ? null
+                : session.database().call(handle -> handle.getConnection().getCatalog());
+        Map<QualifiedName, String> tables = new LinkedHashMap<>();
+        catalog()
+                .list(catalog, schemaPattern)
+                .forEach((name, type) -> tables.put(new QualifiedName(database, name), type));
+        return tables;
     }
 
     /** Returns the tables of which policies hide rows from this user. */
     public Set<TableName> restricted() {
-        return tables(session.dialect().restrictedTablesQuery());
+        return Set.copyOf(session.list(
+                session.dialect().restrictedTablesQuery(), row -> TableName.in(row.getString(1), row.getString(2))));
     }
 
     /** Returns whether policies may hide rows of a readable relation, also those of the tables behind a view or query. */
@@ -102,21 +75,8 @@ public record Relations(Session session, Dialect dialect) {
         }
     }
 
-    private Set<TableName> tables(@Nullable String query) {
-        return Set.copyOf(session.list(query, row -> TableName.in(row.getString(1), row.getString(2))));
-    }
-
-    /** Returns the partitions and the inheriting tables, by their direct parent. */
-    public Map<TableName, List<TableName>> children() {
-        Map<TableName, List<TableName>> children = new HashMap<>();
-        for (List<TableName> pair : session.list(
-                session.dialect().childTablesQuery(),
-                row -> List.of(
-                        TableName.in(row.getString(1), row.getString(2)),
-                        TableName.in(row.getString(3), row.getString(4))))) {
-            children.computeIfAbsent(pair.get(1), parent -> new ArrayList<>()).add(pair.get(0));
-        }
-        return children;
+    public Catalog catalog() {
+        return session.database().catalog();
     }
 
     public Relation ofQuery(String query) {
@@ -132,19 +92,12 @@ public record Relations(Session session, Dialect dialect) {
      * @param surveys whether columns without an exact type get the widest one of their values
      */
     public Relation ofTable(TableName table, boolean ownRowsOnly, boolean surveys) {
-        Map<String, TableColumn> declared = new LinkedHashMap<>();
-        Set<TableName> parents = new LinkedHashSet<>();
-        List<String> primaryKey = session.database().call(handle -> {
-            Catalog.Table found =
-                    Catalog.find(handle.getConnection(), dialect, table, Set.of("TABLE", "PARTITIONED TABLE"));
-            if (found == null) {
-                return List.of();
-            }
-            declared.putAll(found.columns());
-            parents.addAll(parents(handle.getConnection().getMetaData(), table));
-            return Catalog.primaryKey(handle, dialect, table);
-        });
-        String sql = readable((ownRowsOnly ? "ONLY " : "") + dialect.quote(table), declared.values());
+        Catalog.Table found = catalog().find(table, Catalog.STORED);
+        Map<String, TableColumn> declared = found == null ? Map.of() : found.columns();
+        Set<TableName> parents = found == null ? Set.of() : catalog().parents(table);
+        List<String> primaryKey = found == null ? List.of() : catalog().orderedPrimaryKey(table);
+        String quoted = (ownRowsOnly ? "ONLY " : "") + dialect.quote(table);
+        String sql = session.dialect().readable(session.database(), quoted, declared.values());
         String from = Relation.from(table, sql);
         List<ResultColumn> visible = columns(Projection.VISIBLE, from);
         Set<String> shown = visible.stream().map(ResultColumn::name).collect(Collectors.toSet());
@@ -155,8 +108,7 @@ public record Relations(Session session, Dialect dialect) {
             if (!column.nullable() && shown.contains(name)) {
                 required.add(name);
             }
-            if (column.type().kind() == ColumnType.Kind.ENUM
-                    || column.type().name().startsWith("BIT(")) {
+            if (!session.dialect().sortsAsItCompares(column.type())) {
                 enums.add(name);
             }
         });
@@ -171,21 +123,6 @@ public record Relations(Session session, Dialect dialect) {
                         .toList();
         Projection all = new Projection(list, visible, surveys ? survey(from, columns, declared) : Map.of());
         return new Relation(table, sql, all.widened(columns), all, primaryKey, enums, parents, rowId(table));
-    }
-
-    /** MariaDB's driver fails on a result with MySQL's VECTOR, so a subquery turns that into bytes. */
-    private String readable(String table, Collection<TableColumn> columns) {
-        Predicate<TableColumn> isVector = column -> column.type().name().startsWith("VECTOR");
-        if (columns.stream().noneMatch(isVector)
-                || !session.database()
-                        .call(handle -> handle.getConnection().getMetaData().getDatabaseProductName())
-                        .equals("MySQL")) {
-            return table;
-        }
-        return columns.stream()
-                .map(column -> (isVector.test(column) ? "CAST(" + sql(column.name()) + " AS BINARY) AS " : "")
-                        + dialect.quote(column.name()))
-                .collect(Collectors.joining(", ", "(SELECT ", " FROM " + table + " " + Relation.ALIAS + ")"));
     }
 
     private Map<String, ResultType> survey(String from, List<ResultColumn> columns, Map<String, TableColumn> declared) {
@@ -333,23 +270,5 @@ public record Relations(Session session, Dialect dialect) {
 
     private List<ResultColumn> columns(ResultSet rows) throws SQLException {
         return ResultColumn.of(rows.getMetaData(), rows.getMetaData().getColumnCount(), Set.of(), session.dialect());
-    }
-
-    private List<TableName> parents(DatabaseMetaData metadata, TableName table) throws SQLException {
-        String schema = schemaOf(table);
-        List<TableName> parents = new ArrayList<>();
-        try (ResultSet rows = dialect.schemasAreCatalogs()
-                ? metadata.getImportedKeys(schema, null, table.table())
-                : metadata.getImportedKeys(null, schema, table.table())) {
-            while (rows.next()) {
-                String parentSchema = rows.getString(dialect.schemasAreCatalogs() ? "PKTABLE_CAT" : "PKTABLE_SCHEM");
-                parents.add(TableName.in(schema == null ? null : parentSchema, rows.getString("PKTABLE_NAME")));
-            }
-        }
-        return parents;
-    }
-
-    private static @Nullable String schemaOf(TableName table) {
-        return table.parts().size() > 1 ? table.parts().get(0) : null;
     }
 }

@@ -1,7 +1,8 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.source.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.source.dialect.Transfer;
+import dev.millrace.connector.jdbc.dialect.ColumnSize;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.Transfer;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -119,9 +120,9 @@ record Selection(
      *
      * @param from the statement from its FROM on
      */
-    Sql select(List<String> keys, Sql from) {
+    Sql select(List<String> keys, Sql from, SourceDialect dialect) {
         if (isPadded()) {
-            return padded(keys, from);
+            return padded(keys, from, dialect);
         }
         if (transfer == Transfer.PADDED_BATCHES && !measured.isEmpty()) {
             // PostgreSQL would measure the whole row again for each column. Other databases would store the subquery.
@@ -140,15 +141,16 @@ record Selection(
                 measured.isEmpty() ? Stream.of() : Stream.of(onlyIf(size + " > " + widthBytes, size)));
     }
 
-    private Sql padded(List<String> keys, Sql from) {
+    private Sql padded(List<String> keys, Sql from, SourceDialect dialect) {
         long wide = fetchBytes / PADDING_BYTES;
         return select(
                         values(PADDING + " = 0"),
                         keys.stream().map(key -> onlyIf(PADDING + " IN (0, " + wide + ")", key)),
                         Stream.of("CASE " + PADDING + " WHEN 0 THEN NULL WHEN " + wide + " THEN " + size()
                                 + " ELSE -1 END"))
-                .plus(" FROM (SELECT *, generate_series(LEAST(" + size() + " / " + PADDING_BYTES + ", " + wide
-                        + "), 0, -1) AS millrace_padding FROM (SELECT *")
+                .plus(" FROM (SELECT *, "
+                        + dialect.countdown("LEAST(" + size() + " / " + PADDING_BYTES + ", " + wide + ")")
+                        + " AS millrace_padding FROM (SELECT *")
                 .plus(from)
                 .plus(") " + Relation.ALIAS + ") " + Relation.ALIAS);
     }

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.scan.OpenTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

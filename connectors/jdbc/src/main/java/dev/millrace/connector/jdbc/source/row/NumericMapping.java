@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;

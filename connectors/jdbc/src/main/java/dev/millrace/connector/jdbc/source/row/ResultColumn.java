@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.rows.Printable;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;

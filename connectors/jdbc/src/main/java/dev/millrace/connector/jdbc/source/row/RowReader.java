@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.source.dialect.Matrix;
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.Matrix;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SpecialDate;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;

@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.sql.SqlText;
 import java.math.BigDecimal;
 import java.sql.ResultSet;

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.source.dialect.ResultType;
-import dev.millrace.connector.jdbc.source.dialect.SpecialDate;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Times;

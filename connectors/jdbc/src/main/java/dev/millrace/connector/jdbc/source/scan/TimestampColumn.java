@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.scan;
 
-import dev.millrace.connector.jdbc.source.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.source.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.h2.H2Dialect;
-import dev.millrace.connector.jdbc.source.dialect.ValueKind;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.source.dialect;
+package dev.millrace.connector.jdbc.dialect;
 
 /** The ways in which a driver brings rows onto the heap. */
 public enum Transfer {
@@ -8,6 +8,6 @@ public enum Transfer {
     STREAM,
     /** Each batch of rows costs a round trip. */
     BATCHES,
-    /** The same, and the database has PostgreSQL's {@code generate_series} to put empty rows before a wide one. */
+    /** The same, and the database has a {@link SourceDialect#countdown} to put empty rows before a wide one. */
     PADDED_BATCHES
 }

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.source.dialect;
+package dev.millrace.connector.jdbc.dialect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.source.dialect;
+package dev.millrace.connector.jdbc.dialect;
 
 /** Values of date and timestamp columns that no calendar has. */
 public enum SpecialDate {

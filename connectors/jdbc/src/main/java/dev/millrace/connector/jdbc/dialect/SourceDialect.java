@@ -1,5 +1,11 @@
-package dev.millrace.connector.jdbc.source.dialect;
+package dev.millrace.connector.jdbc.dialect;
 
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
+import dev.millrace.connector.jdbc.source.query.Session;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,8 +20,10 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one kind of database. The default methods are standard SQL and JDBC. One thread at a time. */
@@ -128,11 +136,6 @@ public interface SourceDialect {
         return null;
     }
 
-    /** Returns a query for schema and name of the tables in which the database keeps its own indexes, or null. */
-    default @Nullable String shadowTablesQuery() {
-        return null;
-    }
-
     /** Returns a query for schema and name of the tables of which policies hide rows from this user, or null. */
     default @Nullable String restrictedTablesQuery() {
         return null;
@@ -143,11 +146,6 @@ public interface SourceDialect {
      * Its parameters are a table's schema and name. It returns no row if no policy can hide rows of that table.
      */
     default @Nullable String refusePoliciesQuery() {
-        return null;
-    }
-
-    /** Returns a query for schema and name of each partition or inheriting table, and then of its parent; or null. */
-    default @Nullable String childTablesQuery() {
         return null;
     }
 
@@ -246,5 +244,39 @@ public interface SourceDialect {
     /** Returns the part of a user's query that can run code or open files in the worker, or null. */
     default @Nullable String runningCode(String query) {
         return null;
+    }
+
+    /** Returns SQL for all columns of a quoted table, in forms that the driver can read. */
+    default String readable(Database database, String table, Collection<TableColumn> columns) {
+        return table;
+    }
+
+    /** Returns whether a column can divide rows into pages. An enum sorts by position, and may compare as text. */
+    default boolean sortsAsItCompares(ColumnType declared) {
+        return declared.kind() != ColumnType.Kind.ENUM;
+    }
+
+    /** Returns SQL for the list of a SELECT that repeats its row, with the numbers from a first one down to 0. */
+    default String countdown(String first) {
+        throw new UnsupportedOperationException("only " + Transfer.PADDED_BATCHES + " needs it");
+    }
+
+    /** Returns whether an open result keeps other connections from committing. */
+    default boolean blocksWriters() {
+        return false;
+    }
+
+    /**
+     * Returns the log that a mirror can follow; null if the database has none.
+     *
+     * @param cluster tells mirrors of the same name apart; may be empty
+     */
+    default @Nullable ChangeLog log(Session session, String mirror, String cluster) {
+        return null;
+    }
+
+    /** Removes what the database keeps for a mirror at a position of its log, and returns a line for each thing that is dropped or kept. */
+    default List<String> releaseLog(ConnectionConfig config, String mirror, String cluster, Map<String, ?> position) {
+        return List.of();
     }
 }

@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.source.dialect;
+package dev.millrace.connector.jdbc.dialect;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;

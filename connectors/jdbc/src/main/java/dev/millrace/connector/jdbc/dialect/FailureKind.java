@@ -1,0 +1,61 @@
+package dev.millrace.connector.jdbc.dialect;
+
+import java.sql.SQLException;
+
+/** The meaning of a database's error for the connectors. */
+public enum FailureKind {
+    /** The database has undone the transaction for the sake of another one, so it can run again at once. */
+    CONFLICT,
+    /** The connection broke, a lock was not free, or the server is busy. */
+    TRANSIENT,
+    /** Another process holds the database's file. The next attempt uses a new connection. */
+    LOCKED_FILE,
+    DUPLICATE_KEY,
+    /** A row lacks its parent, or still has children. */
+    FOREIGN_KEY,
+    /** Another constraint, such as a check, refuses a row. */
+    CONSTRAINT,
+    /** A NOT NULL column has no value. */
+    NULL,
+    /** A column can't hold a value. */
+    VALUE,
+    /** One row is refused for another reason, as by a trigger. */
+    ROW,
+    /** The failure concerns the table or the database, and a retry does not help. */
+    OTHER;
+
+    /** Returns the meaning of an error's SQLSTATE in standard SQL. */
+    public static FailureKind ofState(SQLException failure) {
+        String state = state(failure);
+        return switch (state.startsWith("23") ? state : state.substring(0, 2)) {
+            case "08" -> TRANSIENT;
+            case "22" -> VALUE;
+            case "23502" -> NULL;
+            case "23505" -> DUPLICATE_KEY;
+            case "23001", "23503", "23506" -> FOREIGN_KEY;
+            case "40" -> CONFLICT;
+            default -> state.startsWith("23") ? CONSTRAINT : OTHER;
+        };
+    }
+
+    /** Returns the SQLSTATE; that of a general error if the driver gives none. */
+    public static String state(SQLException failure) {
+        String state = failure.getSQLState();
+        return state == null || state.length() < 2 ? "HY000" : state;
+    }
+
+    /** Returns whether a retry may help. */
+    public boolean isTransient() {
+        return this == CONFLICT || this == TRANSIENT || this == LOCKED_FILE;
+    }
+
+    /** Returns whether only one record can't be written. */
+    public boolean isOfRecord() {
+        return !isTransient() && this != OTHER;
+    }
+
+    /** Returns whether a key or a check has refused a row. */
+    public boolean isOfConstraint() {
+        return this == DUPLICATE_KEY || this == FOREIGN_KEY || this == CONSTRAINT;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.millrace.connector.jdbc.sink.row;
+
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the statements whose parameters are values of rows. Those are ready for the driver, and Jdbi would look up a converter for each one. */
+public record ValueStatements(Connection connection, Dialect dialect) {
+
+    /** Runs a statement for each row, with these columns as its parameters. */
+    public void batch(String sql, int[] columns, List<SinkRow> rows) throws SQLException {
+        try (PreparedStatement batch = connection.prepareStatement(sql)) {
+            for (SinkRow row : rows) {
+                for (int i = 0; i < columns.length; i++) {
+                    batch.setObject(i + 1, dialect.types().parameter(row.values()[columns[i]]));
+                }
+                batch.addBatch();
+            }
+            batch.executeBatch();
+        }
+    }
+
+    /** Returns whether a statement has found or changed a row. */
+    public boolean meetsRow(String sql, List<?> values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            return execute(statement, values) ? statement.getResultSet().next() : statement.getUpdateCount() > 0;
+        }
+    }
+
+    /** Returns the only value of a query as text. */
+    Optional<String> text(String sql, Object value) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            return Optional.ofNullable(onlyRow(query, List.of(value)).getString(1));
+        }
+    }
+
+    /** Tells in one query, for each list of parameters, whether a table has a row that meets a WHERE clause. */
+    public BitSet exist(TableName table, String where, List<? extends List<?>> keys) throws SQLException {
+        String exists = "EXISTS (SELECT 1 FROM " + dialect.quote(table) + where + ")";
+        String sql = "SELECT " + String.join(", ", Collections.nCopies(keys.size(), exists));
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            ResultSet answers =
+                    onlyRow(query, keys.stream().flatMap(List::stream).toList());
+            BitSet found = new BitSet();
+            for (int i = 0; i < keys.size(); i++) {
+                found.set(i, answers.getBoolean(i + 1));
+            }
+            return found;
+        }
+    }
+
+    private ResultSet onlyRow(PreparedStatement query, List<?> values) throws SQLException {
+        execute(query, values);
+        ResultSet result = query.getResultSet();
+        result.next();
+        return result;
+    }
+
+    private boolean execute(PreparedStatement statement, List<?> values) throws SQLException {
+        for (int i = 0; i < values.size(); i++) {
+            statement.setObject(i + 1, dialect.types().parameter(values.get(i)));
+        }
+        return statement.execute();
+    }
+}
