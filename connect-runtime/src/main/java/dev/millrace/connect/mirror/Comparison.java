@@ -150,6 +150,7 @@ public final class Comparison {
 
         private final ExternalSort.Cursor deletes = difference.deletes();
         private int partition = -1;
+        private long position;
         private long missing;
 
         @Override
@@ -158,17 +159,17 @@ public final class Comparison {
                 return new Sends();
             }
             long next = deletes.peek()[0];
-            if (high(next) != partition || low(next) > topic.position() + SKIPPED_RECORDS_MAX) {
+            if (high(next) != partition || low(next) > position + SKIPPED_RECORDS_MAX) {
                 partition = high(next);
-                topic.seek(new TopicPartition(snapshot.topic(), partition), low(next));
+                position = low(next);
             }
-            for (ConsumerRecord<byte[], byte[]> record : topic.poll()) {
+            position = topic.read(new TopicPartition(snapshot.topic(), partition), position, Long.MAX_VALUE, record -> {
                 skipTo(record.offset());
                 if (deletes.hasNext() && deletes.peek()[0] == place(partition, record.offset())) {
                     out.accept(records.tombstone(record, deletes.next()[1]));
                 }
-            }
-            skipTo(topic.position());
+            });
+            skipTo(position);
             return this;
         }
 

@@ -12,6 +12,7 @@ final class TopicScan {
     private final String topic;
     private final List<Long> ends;
     private int partition = -1;
+    private long position;
 
     TopicScan(TopicReader reader, String topic) {
         this.reader = reader;
@@ -21,10 +22,11 @@ final class TopicScan {
 
     /** Returns whether more is left. */
     boolean step(Consumer<ConsumerRecord<byte[], byte[]>> records) {
-        if (partition >= 0 && reader.position() < ends.get(partition)) {
-            reader.poll().forEach(records);
-        } else if (++partition < ends.size()) {
-            reader.seek(new TopicPartition(topic, partition), 0);
+        if (partition >= 0 && position < ends.get(partition)) {
+            position = reader.read(new TopicPartition(topic, partition), position, Long.MAX_VALUE, records);
+        } else {
+            partition++;
+            position = 0;
         }
         return partition < ends.size();
     }

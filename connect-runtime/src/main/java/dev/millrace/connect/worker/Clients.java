@@ -7,6 +7,7 @@ import static dev.millrace.connect.worker.definition.ConnectorDefinition.PRODUCE
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.net.InetAddress;
@@ -105,6 +106,11 @@ public final class Clients {
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         return ClientFactory.consumer(settings);
+    }
+
+    /** Returns a reader of the worker's own topics. The caller closes it. */
+    public BoundedReader storageReader() {
+        return BoundedReader.committed(config.storageClientSettings(ConsumerConfig.configNames()));
     }
 
     Producer<byte[], byte[]> storageProducer() {

@@ -13,13 +13,12 @@ import dev.millrace.connect.task.SourceLetters;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.TopicEnsurer;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.client.TopicLimitsCheck;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import dev.millrace.connect.worker.storage.Brokers;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -72,14 +71,9 @@ public final class DeadLetterParts {
                 ? SinkBuffering.isPossible(task.getClass())
                 : mode == DeadLetterSettings.PutMode.BUFFERED;
         // A connector that never had a replay needs no permission for the replay topic.
-        boolean replays = TopicCreator.inTime(
-                        replayTopic,
-                        clock,
-                        () -> AdminAnswers.topic(
-                                admin,
-                                replayTopic,
-                                UnknownTopicOrPartitionException.class,
-                                TopicAuthorizationException.class))
+        boolean replays = TopicCreator.inTime(replayTopic, clock, () -> new ClusterAdmin(admin)
+                        .describe(
+                                replayTopic, UnknownTopicOrPartitionException.class, TopicAuthorizationException.class))
                 .isPresent();
         return new SinkRecovery(
                 search, buffers, settings.consecutiveMax(), instances, replays ? replayTopic : null, check);
@@ -126,7 +120,6 @@ public final class DeadLetterParts {
 
     /** Returns at most the number of brokers, since a single broker is a common place to start. */
     private short replicas() {
-        return (short)
-                Math.min(settings.replicas(), AdminAnswers.get(Brokers.count(admin), "Cannot count the brokers"));
+        return (short) Math.min(settings.replicas(), new ClusterAdmin(admin).replicasMax());
     }
 }

@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,10 +36,7 @@ public final class FormerConnector {
     /** Removes the offsets that a sink keeps in its target. */
     public static void resetTarget(ConnectWorker worker, Map<String, String> config, Collection<String> topics) {
         Map<TopicPartition, @Nullable Long> removed = new HashMap<>();
-        Futures.get(worker.worker().admin().describeTopics(topics).allTopicNames(), "describe topics")
-                .forEach((topic, description) -> description
-                        .partitions()
-                        .forEach(each -> removed.put(new TopicPartition(topic, each.partition()), null)));
+        worker.worker().cluster().partitions(topics).forEach(partition -> removed.put(partition, null));
         worker.worker().offsetRequests().alterInTarget(config, removed);
     }
 }

@@ -8,7 +8,7 @@ import dev.millrace.connect.worker.job.JobCatchUp;
 import dev.millrace.connect.worker.job.JobState;
 import dev.millrace.connect.worker.job.WorkerJobContext;
 import dev.millrace.connect.worker.job.WorkerJobTask;
-import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ record JobFactory(
         return new JobCatchUp(
                 task,
                 () -> !order.behind(writers).isEmpty(),
-                () -> Futures.get(admin.listTopics().names(), "list topics"),
+                new ClusterAdmin(admin)::topics,
                 thread.counters().catchUp());
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -94,20 +93,20 @@ final class OffsetRequests {
         return plugins.connector(config).type() == PluginType.SINK;
     }
 
-    private ConnectorOffsets showGroup(Map<TopicPartition, OffsetAndMetadata> committed) {
+    private ConnectorOffsets showGroup(Map<TopicPartition, Long> committed) {
         List<ConnectorOffsets.Entry> entries = new ArrayList<>();
         committed.forEach((partition, offset) -> {
             Map<String, @Nullable Object> key = new LinkedHashMap<>();
             key.put(PARTITION, partition.partition());
             key.put(TOPIC, partition.topic());
             Map<String, @Nullable Object> value = new LinkedHashMap<>();
-            value.put(OFFSET, offset.offset());
+            value.put(OFFSET, offset);
             entries.add(new ConnectorOffsets.Entry(key, value));
         });
         return new ConnectorOffsets(entries);
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> committed(String connector, Map<String, String> config) {
+    private Map<TopicPartition, Long> committed(String connector, Map<String, String> config) {
         try (SinkGroup group = stores.group(connector, config)) {
             return group.committed();
         }

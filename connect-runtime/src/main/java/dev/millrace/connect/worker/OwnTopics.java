@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.internals.Topic;
 
 /** Decides which topics are a connector's own. It trusts the connector's config and the worker's state, and no record. */
 public final class OwnTopics {
@@ -24,7 +25,7 @@ public final class OwnTopics {
         String regex = setting(config, ConnectorDefinition.TOPICS_REGEX);
         return regex.isEmpty()
                 ? ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS))::contains
-                : Pattern.compile(regex).asMatchPredicate();
+                : Pattern.compile(regex).asMatchPredicate().and(topic -> !Topic.isInternal(topic));
     }
 
     /**

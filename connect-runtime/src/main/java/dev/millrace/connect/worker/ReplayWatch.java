@@ -4,9 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.task.ReplayCheck;
 import dev.millrace.connect.task.ReplayRecords;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +39,8 @@ final class ReplayWatch implements ReplayCheck, AutoCloseable {
     /** The deliveries of one checkpoint. */
     private final class Watched {
         final SinkRows rows = new SinkRows(plugins, owner.config());
-        final TopicTail tail = new TopicTail(clients.sinkConsumerSettings(owner));
+        final BoundedReader reader = BoundedReader.of(clients.sinkConsumerSettings(owner));
+        final Map<TopicPartition, Long> positions = new HashMap<>();
         final Map<Long, UUID> rowsByOffset = new HashMap<>();
         final Map<UUID, Boolean> overtaken = new HashMap<>();
         long checkpoint;
@@ -49,18 +48,14 @@ final class ReplayWatch implements ReplayCheck, AutoCloseable {
 
         void load(TopicPartition replays, long checkpoint) {
             this.checkpoint = checkpoint;
-            try (var reader = RecordClients.reader(clients.sinkConsumerSettings(owner))) {
-                reader.assign(List.of(replays));
-                reader.seek(replays, checkpoint);
-                TopicScan.read(reader, List.of(replays), this::add);
-            }
+            reader.read(replays, checkpoint, this::add);
         }
 
         /** Returns false at the next replay. */
         boolean add(ConsumerRecord<byte[], byte[]> record) {
             long own = ReplayRecords.checkpointOf(record);
             if (record.offset() == checkpoint) {
-                tail.add(ReplayRecords.offsetsIn(record));
+                positions.putAll(ReplayRecords.offsetsIn(record));
             } else if (own == checkpoint) {
                 lastOffset = record.offset();
                 UUID row = rows.of(requireNonNull(ReplayRecords.original(record)));
@@ -73,7 +68,7 @@ final class ReplayWatch implements ReplayCheck, AutoCloseable {
         }
 
         void catchUp() {
-            tail.read(record -> overtaken.replace(rows.of(record), true));
+            reader.follow(positions, record -> overtaken.replace(rows.of(record), true));
         }
 
         boolean isOvertaken(long offset) {
@@ -128,7 +123,7 @@ final class ReplayWatch implements ReplayCheck, AutoCloseable {
         Watched known = watched;
         watched = null;
         if (known != null) {
-            known.tail.close();
+            known.reader.close();
             known.rows.close();
         }
     }

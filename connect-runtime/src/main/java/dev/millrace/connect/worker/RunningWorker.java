@@ -9,6 +9,7 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.ConnectorLedger;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.code.CodeStore;
@@ -16,6 +17,7 @@ import dev.millrace.connect.worker.group.GroupMember;
 import dev.millrace.connect.worker.group.SoleWorker;
 import dev.millrace.connect.worker.group.WorkerGroup;
 import dev.millrace.connect.worker.job.JobState;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.ConfigLeases;
 import dev.millrace.connect.worker.supervision.Hold;
@@ -29,7 +31,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +44,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -230,16 +230,19 @@ public final class RunningWorker implements AutoCloseable {
         return admins.connectors();
     }
 
-    /** The caller closes the result. */
-    public TopicKindClient topicKinds() {
-        return new TopicKindClient(admin(), () -> RecordClients.reader(config.consumerSettings()));
+    /** Returns the common requests of that client. */
+    public ClusterAdmin cluster() {
+        return new ClusterAdmin(admin());
     }
 
-    /** Returns a consumer of committed records, without a group. The caller closes it. */
-    public Consumer<byte[], byte[]> committedReader() {
-        Map<String, Object> settings = new HashMap<>(config.consumerSettings());
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        return RecordClients.reader(settings);
+    /** The caller closes the result. */
+    public TopicKindClient topicKinds() {
+        return new TopicKindClient(admin(), BoundedReader.of(config.consumerSettings()));
+    }
+
+    /** Returns a reader of committed records. The caller closes it. */
+    public BoundedReader committedReader() {
+        return BoundedReader.committed(config.consumerSettings());
     }
 
     /** Returns a consumer for the group of a sink or job, which commits nothing. The caller closes it. */

@@ -12,10 +12,10 @@ import dev.millrace.connect.task.SinkTaskSettings;
 import dev.millrace.connect.task.TopicIdLookup;
 import dev.millrace.connect.task.WorkerSinkTask;
 import dev.millrace.connect.task.WorkerTask;
-import dev.millrace.connect.worker.client.AdminTopicIds;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.SideReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.rows.contract.TableTransform;
 import java.time.Duration;
@@ -23,10 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.connect.sink.SinkTask;
 
 /** Builds and starts a sink task, on its own thread. */
@@ -63,16 +65,17 @@ record SinkFactory(
                 !reporters.isEmpty(),
                 config.offsetFlushIntervalMs(),
                 recovery,
-                Clients.readsElsewhere(connectorConfig)
-                        ? TopicIdLookup.NONE
-                        : new AdminTopicIds(() -> services.adminFor(owner, held)),
+                Clients.readsElsewhere(connectorConfig) ? TopicIdLookup.NONE : topicIds(owner, held),
                 clients.sinkOffsetReset(owner));
         WorkerSinkTask workerTask = new WorkerSinkTask(
                 settings,
                 held(held, sinkConsumer(owner)),
                 new SinkPorts(
-                        () -> held(held, RecordClients.uncommittedReader(clients.sinkConsumerSettings(owner))),
-                        new SideReader(() -> held(held, RecordClients.reader(clients.sinkConsumerSettings(owner)))),
+                        () -> held(
+                                held,
+                                RecordClients.reader(
+                                        clients.sinkConsumerSettings(owner), IsolationLevel.READ_UNCOMMITTED)),
+                        held(held, BoundedReader.of(clients.sinkConsumerSettings(owner))),
                         held(held, new ScratchFile(config.jobs().stateDir())),
                         filterSettings(connectorConfig)),
                 plugins.transformations(connectorConfig),
@@ -94,6 +97,14 @@ record SinkFactory(
             throw e;
         }
         return workerTask;
+    }
+
+    /** Most sinks never ask, so a connector's own admin client is created at the first call. */
+    private TopicIdLookup topicIds(Clients.Owner owner, List<AutoCloseable> held) {
+        var own = new AtomicReference<Admin>();
+        return topics -> new ClusterAdmin(
+                        own.updateAndGet(known -> known == null ? services.adminFor(owner, held) : known))
+                .idsOf(topics);
     }
 
     private Consumer<byte[], byte[]> sinkConsumer(Clients.Owner owner) {

@@ -3,7 +3,7 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.GroupLag;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,26 +51,21 @@ final class SinkGroup implements AutoCloseable {
         this.admin = ownsAdmin ? clients.admin(owner) : shared;
     }
 
-    Map<TopicPartition, OffsetAndMetadata> committed() {
-        try {
-            return Futures.get(
-                    admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata(),
-                    "read the offsets of group " + id);
-        } catch (ConnectException e) {
-            if (e.getCause() instanceof GroupIdNotFoundException) {
-                return Map.of();
-            }
-            throw e;
-        }
+    Map<TopicPartition, Long> committed() {
+        return new ClusterAdmin(admin).committed(id);
     }
 
     /** Returns the offsets after the last commit. Fails quickly without the brokers. */
     long lag() {
-        if (ofJob) {
-            return Futures.get(new GroupLag(admin, id).inCommittedTopics(), "read the lag of group " + id, LAG_TIMEOUT);
+        var cluster = new ClusterAdmin(admin, LAG_TIMEOUT);
+        if (!ofJob) {
+            return cluster.lag(id, OwnTopics.ofSink(config));
         }
-        return Futures.get(
-                new GroupLag(admin, id).in(OwnTopics.ofSink(config)), "read the lag of group " + id, LAG_TIMEOUT);
+        Set<String> topics = cluster.committedTopics(id);
+        if (topics.isEmpty()) {
+            throw new ConnectException("The topics of group " + id + " are not known: it has no commits");
+        }
+        return cluster.lag(id, topics::contains);
     }
 
     /** Sets the offsets of a stopped sink; null removes one. */

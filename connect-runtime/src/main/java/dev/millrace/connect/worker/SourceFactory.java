@@ -30,6 +30,7 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.task.WorkerMirrorTask;
 import dev.millrace.connect.task.WorkerSourceTask;
 import dev.millrace.connect.task.WorkerTask;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.ClientFactory;
 import dev.millrace.connect.worker.client.MirrorTopics;
 import dev.millrace.connect.worker.client.RecordClients;
@@ -188,7 +189,8 @@ record SourceFactory(
                 : services.adminFor(owner, held);
         Path folder = config.jobs().stateDir();
         Supplier<Round.Workspace> workspaces = () -> new Round.Workspace(
-                held(held, new MirrorTopics(ofTopics, () -> clients.mirrorConsumer(owner))), new ScratchFile(folder));
+                new MirrorTopics(ofTopics, held(held, new BoundedReader(() -> clients.mirrorConsumer(owner)))),
+                new ScratchFile(folder));
         return new LogRelay.Ports(workspaces.get(), workspaces.get(), new ScratchFile(folder));
     }
 

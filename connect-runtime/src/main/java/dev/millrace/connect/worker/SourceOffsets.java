@@ -5,6 +5,7 @@ import dev.millrace.connect.task.OffsetWriter;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.StorageLog;
+import dev.millrace.connect.worker.storage.StorageTopic;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
@@ -52,15 +53,13 @@ final class SourceOffsets implements OffsetStorageReader, OffsetWriter, ExactlyO
         try {
             Admin admin = clients.targetAdmin(owner);
             held.add(() -> admin.close(Duration.ZERO));
-            WorkerConfig.StorageTopic model = config.offsetTopic();
-            Map<String, Integer> partitions = new StorageTopics(admin)
-                    .ensure(List.of(new StorageTopics.Wanted(
-                            topic, model.partitions(), model.replicationFactor(), model.settings())));
+            StorageTopic model = config.offsetTopic();
+            int partitions = new StorageTopics(admin).ensure(model.as(topic, model.partitions()));
             var store = new OffsetStore(topic, Duration.ofMillis(config.offsetFlushTimeoutMs()));
             var log = new StorageLog(
                     clients.offsetConsumer(owner), clients.offsetProducer(owner), admin, Map.of(topic, store));
             held.add(log);
-            log.start(partitions);
+            log.start(Map.of(topic, partitions));
             return new Place(store, log);
         } catch (RuntimeException e) {
             TaskWithResources.closeAll(held);

@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.worker.client.AdminAnswers;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class SourceTopicWatch {
     static final long INTERVAL_MS = 5_000;
     private static final int NAMED_MAX = 5;
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Supplier<Map<String, Uuid>> written;
     private final BiConsumer<String, Uuid> onFirstId;
 
@@ -41,7 +41,7 @@ final class SourceTopicWatch {
      * @param onFirstId stores the id of a topic
      */
     SourceTopicWatch(Admin admin, Supplier<Map<String, Uuid>> written, BiConsumer<String, Uuid> onFirstId) {
-        this.admin = admin;
+        this.cluster = new ClusterAdmin(admin);
         this.written = written;
         this.onFirstId = onFirstId;
     }
@@ -49,7 +49,7 @@ final class SourceTopicWatch {
     void check(long nowMs) {
         if (asked.isEmpty() && nowMs >= nextMs) {
             nextMs = nowMs + INTERVAL_MS;
-            asked = admin.describeTopics(written.get().keySet()).topicNameValues();
+            asked = cluster.client().describeTopics(written.get().keySet()).topicNameValues();
         }
         if (!asked.isEmpty() && asked.values().stream().allMatch(KafkaFuture::isDone)) {
             List<String> found = new ArrayList<>();
@@ -69,8 +69,7 @@ final class SourceTopicWatch {
             return false;
         }
         try {
-            Optional<Uuid> id = AdminAnswers.find(
-                            answer, "Cannot look up topic " + topic, UnknownTopicOrPartitionException.class)
+            Optional<Uuid> id = cluster.find(answer, "describe topic " + topic, UnknownTopicOrPartitionException.class)
                     .map(TopicDescription::topicId);
             if (!stored.equals(Uuid.ZERO_UUID)) {
                 return !id.equals(Optional.of(stored));

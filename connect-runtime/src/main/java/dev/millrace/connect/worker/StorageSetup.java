@@ -8,12 +8,12 @@ import dev.millrace.connect.worker.storage.PeerCalls;
 import dev.millrace.connect.worker.storage.PlanStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
+import dev.millrace.connect.worker.storage.StorageTopic;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import dev.millrace.connect.worker.storage.TransactionalConfigWriter;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,11 +32,9 @@ final class StorageSetup {
     static WorkerStorage open(WorkerConfig config, Clients clients, Admin admin, Runnable onPlanChange) {
         String configTopic = config.configTopic().name();
         var topics = new StorageTopics(admin, config.group().enabled() ? config.groupId() : null);
-        Map<String, Integer> partitions =
-                new HashMap<>(topics.ensure(Stream.of(config.configTopic(), config.offsetTopic(), config.statusTopic())
-                        .map(topic -> new StorageTopics.Wanted(
-                                topic.name(), topic.partitions(), topic.replicationFactor(), topic.settings()))
-                        .toList()));
+        Map<String, Integer> partitions = new HashMap<>();
+        Stream.of(config.configTopic(), config.offsetTopic(), config.statusTopic())
+                .forEach(topic -> partitions.put(topic.name(), topics.ensure(topic)));
         if (partitions.getOrDefault(configTopic, 1) > 1) {
             throw new ConnectException("Topic " + configTopic + " has " + partitions.get(configTopic)
                     + " partitions; the config topic must have 1, for its records count in their order");
@@ -90,8 +88,9 @@ final class StorageSetup {
     /** ACLs that were made for Kafka Connect don't cover this topic. */
     private static Map<String, Integer> ensureActivityTopic(StorageTopics topics, String name, WorkerConfig config) {
         try {
-            return topics.ensure(List.of(new StorageTopics.Wanted(
-                    name, 1, config.statusTopic().replicationFactor(), ActivityStore.TOPIC_SETTINGS)));
+            var topic =
+                    new StorageTopic(name, 1, config.statusTopic().replicationFactor(), ActivityStore.TOPIC_SETTINGS);
+            return Map.of(name, topics.ensure(topic));
         } catch (ConnectException e) {
             LOG.warn(
                     "Status details cover this worker only; create the compacted topic and restart: topic={} error={}",

@@ -7,6 +7,7 @@ import dev.millrace.connect.worker.code.Exposure;
 import dev.millrace.connect.worker.group.GroupSettings;
 import dev.millrace.connect.worker.job.JobClients;
 import dev.millrace.connect.worker.job.JobSettings;
+import dev.millrace.connect.worker.storage.StorageTopic;
 import dev.millrace.rows.connect.Mirror;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,6 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.ConfigException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a worker, with the names and meanings of Kafka Connect's distributed worker. Differences: the group id,
@@ -296,10 +296,6 @@ public final class WorkerConfig {
         names.addAll(List.of(activityTopic(), registryTopic, InternalTopics.USUAL_OF_REGISTRY));
         return new InternalTopics(names);
     }
-
-    /** A topic that stores the worker's state. */
-    public record StorageTopic(
-            String name, int partitions, @Nullable Short replicationFactor, Map<String, String> settings) {}
 
     public enum ExactlyOnceSource {
         DISABLED,

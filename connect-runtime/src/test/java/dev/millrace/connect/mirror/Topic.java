@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -21,7 +22,6 @@ final class Topic implements TopicReader {
     TopicPartition partition;
     boolean hashes;
     private long end;
-    private long position;
 
     void append(ProducerRecord<byte[], byte[]> sent) {
         var record = new ConsumerRecord<>(
@@ -48,23 +48,14 @@ final class Topic implements TopicReader {
     }
 
     @Override
-    public void seek(TopicPartition next, long offset) {
-        partition = next;
-        position = offset;
-    }
-
-    @Override
-    public List<ConsumerRecord<byte[], byte[]>> poll() {
+    public long read(
+            TopicPartition wanted, long position, long before, Consumer<ConsumerRecord<byte[], byte[]>> records) {
+        partition = wanted;
         var next = log.stream()
                 .filter(record -> record.partition() == partition.partition() && record.offset() >= position)
                 .limit(20)
                 .toList();
-        position = next.isEmpty() ? end : next.get(next.size() - 1).offset() + 1;
-        return next;
-    }
-
-    @Override
-    public long position() {
-        return position;
+        next.forEach(records);
+        return next.isEmpty() ? end : next.get(next.size() - 1).offset() + 1;
     }
 }

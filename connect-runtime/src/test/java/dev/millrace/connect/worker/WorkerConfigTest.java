@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.worker.storage.StorageTopic;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -39,10 +40,9 @@ class WorkerConfigTest {
         WorkerConfig config = WorkerConfig.of(settings);
 
         assertThat(config.groupId()).isEqualTo("connect-cluster");
-        assertThat(config.configTopic()).isEqualTo(new WorkerConfig.StorageTopic("connect-configs", 1, null, Map.of()));
-        assertThat(config.offsetTopic())
-                .isEqualTo(new WorkerConfig.StorageTopic("connect-offsets", 25, null, Map.of()));
-        assertThat(config.statusTopic()).isEqualTo(new WorkerConfig.StorageTopic("connect-status", 5, null, Map.of()));
+        assertThat(config.configTopic()).isEqualTo(new StorageTopic("connect-configs", 1, null, Map.of()));
+        assertThat(config.offsetTopic()).isEqualTo(new StorageTopic("connect-offsets", 25, null, Map.of()));
+        assertThat(config.statusTopic()).isEqualTo(new StorageTopic("connect-status", 5, null, Map.of()));
         assertThat(config.offsetFlushIntervalMs()).isEqualTo(60_000);
         assertThat(config.offsetFlushTimeoutMs()).isEqualTo(5_000);
         assertThat(config.taskShutdownTimeoutMs()).isEqualTo(5_000);
@@ -140,6 +140,6 @@ class WorkerConfigTest {
         settings.put("status.storage.min.insync.replicas", "1");
 
         assertThat(WorkerConfig.of(settings).statusTopic())
-                .isEqualTo(new WorkerConfig.StorageTopic("s", 2, (short) 1, Map.of("min.insync.replicas", "1")));
+                .isEqualTo(new StorageTopic("s", 2, (short) 1, Map.of("min.insync.replicas", "1")));
     }
 }

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.DeclaredTopics;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connector.jdbc.PostgresServer;
 import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.Operation;
@@ -309,7 +308,7 @@ class RewindIT {
                 .filter(topic -> topic.startsWith(name + "-"))
                 .forEach(topic -> all.add(topic.substring(name.length())));
         try (var reader = server.connectWorker().worker().committedReader()) {
-            TopicScan.newestValues(reader, TopicScan.partitions(reader, name + "-count"))
+            reader.newestValues(reader.partitions(name + "-count"))
                     .values()
                     .forEach(count -> all.add(new String(count, StandardCharsets.UTF_8)));
         }
@@ -384,7 +383,7 @@ class RewindIT {
         assertThat(run(0, "recompute last --yes")).contains("warning: last_events has no key, and keeps rows");
 
         assertThat(admin.listTopics().names().get()).containsAll(ofNeighbour);
-        assertThat(new DeclaredTopics(admin).withRecords("last-sales-prices-changelog"::equals))
+        assertThat(new ClusterAdmin(admin).withRecords("last-sales-prices-changelog"::equals))
                 .hasSize(1);
 
         admin.deleteRecords(Map.of(new TopicPartition("last-events", 0), RecordsToDelete.beforeOffset(2)))
@@ -399,7 +398,7 @@ class RewindIT {
                 SALES.replace("Sales", "Taking").replace("name + \"-hours\"", "\"taken\""));
         apply("taken", "sources: {in: {path: inbox, topic: NAME}}");
         await().until(() ->
-                !new DeclaredTopics(admin).withRecords("taken"::equals).isEmpty());
+                !new ClusterAdmin(admin).withRecords("taken"::equals).isEmpty());
         run(0, "delete taken");
         Path taking = folder.resolve("last.yaml");
         Files.writeString(taking, Files.readString(taking).replace("Sales.java", "Taking.java"));

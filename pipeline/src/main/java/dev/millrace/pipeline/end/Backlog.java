@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.end;
 
-import dev.millrace.pipeline.PipelineException;
+import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,22 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,12 +34,12 @@ public final class Backlog {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     /** Reads committed records without a group. Distinguishes records from transaction markers at the end of a log. */
-    private final Consumer<byte[], byte[]> probe;
+    private final BoundedReader probe;
 
-    public Backlog(Admin admin, Consumer<byte[], byte[]> probe) {
-        this.admin = admin;
+    public Backlog(Admin admin, BoundedReader probe) {
+        this.cluster = new ClusterAdmin(admin);
         this.probe = probe;
     }
 
@@ -52,7 +48,7 @@ public final class Backlog {
      *
      * @param partitions those of the topics that were asked for
      */
-    record Listing(Set<String> names, Set<TopicPartition> partitions) {}
+    record Listing(Set<String> names, List<TopicPartition> partitions) {}
 
     /**
      * The position of a group at one moment.
@@ -65,38 +61,29 @@ public final class Backlog {
             int members, boolean assigned, Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {}
 
     /** Returns the names of the cluster's topics. */
-    public Set<String> topics() throws InterruptedException {
+    public Set<String> topics() {
         return list(topic -> false).names();
     }
 
-    Listing list(Predicate<String> withPartitions) throws InterruptedException {
-        Set<String> names = Waiting.on(
-                "list the topics",
-                admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
-        Set<TopicPartition> partitions = new HashSet<>();
-        Waiting.on(
-                        "describe the topics",
-                        admin.describeTopics(
-                                        names.stream().filter(withPartitions).toList())
-                                .allTopicNames())
-                .forEach((topic, description) -> description
-                        .partitions()
-                        .forEach(partition -> partitions.add(new TopicPartition(topic, partition.partition()))));
-        return new Listing(names, partitions);
+    Listing list(Predicate<String> withPartitions) {
+        var listed = cluster.client().listTopics(new ListTopicsOptions().listInternal(true));
+        Set<String> names = Futures.get(listed.names(), "list the topics");
+        return new Listing(
+                names, cluster.partitions(names.stream().filter(withPartitions).toList()));
     }
 
     /** Returns the position of a sink or job in all its topics, also in those that its consumers have not found yet. */
-    Snapshot of(Subscriber part, Listing topics) throws InterruptedException {
-        ConsumerGroupDescription description = describe(part.group());
+    Snapshot of(Subscriber part, Listing topics) {
+        ConsumerGroupDescription description = cluster.group(
+                        part.group(),
+                        GroupIdNotFoundException.class,
+                        org.apache.kafka.common.errors.RetriableException.class)
+                .orElse(null);
         Collection<MemberDescription> members = description == null ? List.of() : description.members();
         Set<TopicPartition> partitions = new HashSet<>();
         members.forEach(member -> partitions.addAll(member.assignment().topicPartitions()));
         boolean assigned = !partitions.isEmpty();
-        Map<TopicPartition, OffsetAndMetadata> offsets = description == null
-                ? Map.of()
-                : Waiting.on(
-                        "read the offsets of group " + part.group(),
-                        admin.listConsumerGroupOffsets(part.group()).partitionsToOffsetAndMetadata());
+        Map<TopicPartition, Long> offsets = description == null ? Map.of() : cluster.committed(part.group());
         if (part.isJob() && description != null) {
             // A rebalance may hide some of its partitions.
             // A topic that a stable group does not read belongs to an earlier topology.
@@ -110,8 +97,8 @@ public final class Backlog {
         topics.partitions().stream()
                 .filter(partition -> part.reads(partition.topic()))
                 .forEach(partitions::add);
-        Map<TopicPartition, Long> starts = offsets(partitions, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = cluster.starts(partitions);
+        Map<TopicPartition, Long> ends = cluster.ends(partitions);
         Map<TopicPartition, Long> positions = new HashMap<>();
         for (TopicPartition partition : partitions) {
             positions.put(
@@ -125,20 +112,20 @@ public final class Backlog {
     }
 
     /** Returns the ends of a part's input; null until its group has partitions, and while the cluster does not answer. */
-    public @Nullable Map<TopicPartition, Long> ends(Subscriber part) throws InterruptedException {
+    public @Nullable Map<TopicPartition, Long> ends(Subscriber part) {
         Snapshot now = look(part);
         return now != null && (now.assigned() || now.ends().isEmpty()) ? now.ends() : null;
     }
 
     /** Returns whether a part has committed all records before these offsets. */
-    public boolean hasPassed(Subscriber part, Map<TopicPartition, Long> ends) throws InterruptedException {
+    public boolean hasPassed(Subscriber part, Map<TopicPartition, Long> ends) {
         Snapshot now = look(part);
         return now != null
                 && now.positions().keySet().containsAll(ends.keySet())
                 && isEmpty(new Snapshot(now.members(), now.assigned(), now.positions(), ends));
     }
 
-    private @Nullable Snapshot look(Subscriber part) throws InterruptedException {
+    private @Nullable Snapshot look(Subscriber part) {
         try {
             return of(part, list(part::reads));
         } catch (RetriableException e) {
@@ -148,74 +135,22 @@ public final class Backlog {
     }
 
     /** Returns the start of the log when nothing is committed, or when the committed offset has expired. */
-    private static long position(@Nullable OffsetAndMetadata committed, long start, long end) {
-        return committed == null || committed.offset() < start || committed.offset() > end ? start : committed.offset();
-    }
-
-    private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which)
-            throws InterruptedException {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        Waiting.on(
-                        "read the offsets of " + partitions.size() + " partitions",
-                        admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, p -> which)))
-                                .all())
-                .forEach((partition, found) -> offsets.put(partition, found.offset()));
-        return offsets;
+    private static long position(@Nullable Long committed, long start, long end) {
+        return committed == null || committed < start || committed > end ? start : committed;
     }
 
     /** Returns whether a topic is compacted; also true if the cluster does not tell. */
     public boolean isCompacted(String topic) {
-        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return admin.describeConfigs(Set.of(resource))
-                .all()
-                .thenApply(configs -> Objects.requireNonNull(configs.get(resource))
-                        .get(TopicConfig.CLEANUP_POLICY_CONFIG)
-                        .value()
-                        .contains(TopicConfig.CLEANUP_POLICY_COMPACT))
-                .toCompletionStage()
-                .exceptionally(error -> {
-                    LOG.warn("Taken as compacted, its config is unknown: topic={} error={}", topic, error.toString());
-                    return true;
-                })
-                .toCompletableFuture()
-                .join();
-    }
-
-    /** Returns null when the group has had no members yet. */
-    private @Nullable ConsumerGroupDescription describe(String group) throws InterruptedException {
-        try {
-            return Objects.requireNonNull(admin.describeConsumerGroups(Set.of(group))
-                            .describedGroups()
-                            .get(group))
-                    .get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RetriableException || e.getCause() instanceof GroupIdNotFoundException) {
-                return null;
-            }
-            throw new PipelineException("could not describe group " + group + ": " + e.getCause(), e);
-        }
+        return cluster.mayBeCompacted(topic);
     }
 
     /** Returns whether no records are left between the group's positions and the ends. Transaction markers don't count. */
     boolean isEmpty(Snapshot snapshot) {
-        Map<TopicPartition, Long> behind = new HashMap<>();
-        snapshot.ends().forEach((partition, end) -> {
-            if (Objects.requireNonNull(snapshot.positions().get(partition)) < end) {
-                behind.put(partition, end);
-            }
-        });
-        if (behind.isEmpty()) {
-            return true;
-        }
-        probe.assign(behind.keySet());
-        behind.keySet()
-                .forEach(p -> probe.seek(
-                        p, Objects.requireNonNull(snapshot.positions().get(p))));
-        // A fetch skips markers and returns no record. An open transaction stops the position: then more records may
-        // follow.
-        if (!probe.poll(Duration.ofMillis(250)).isEmpty()) {
-            return false;
-        }
-        return behind.entrySet().stream().allMatch(e -> probe.position(e.getKey()) >= e.getValue());
+        Map<TopicPartition, Long> behind = new HashMap<>(snapshot.positions());
+        behind.entrySet().removeIf(at -> at.getValue() >= snapshot.ends().getOrDefault(at.getKey(), 0L));
+        Map<TopicPartition, Long> ends = new HashMap<>(snapshot.ends());
+        ends.keySet().retainAll(behind.keySet());
+        // An open transaction stops the probe before the end: then more records may follow.
+        return behind.isEmpty() || (probe.poll(behind, Duration.ofMillis(250)).isEmpty() && probe.hasReached(ends));
     }
 }

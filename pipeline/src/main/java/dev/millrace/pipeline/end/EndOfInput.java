@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ final class EndOfInput {
     }
 
     /** Returns the end if all input is processed; empty also while the cluster does not answer. */
-    Optional<End> reached(Progress progress, long nowMs) throws InterruptedException {
+    Optional<End> reached(Progress progress, long nowMs) {
         if (Math.abs(nowMs - lookedAtMs) < FLUSH_WAIT_MS_MAX
                 && flushing.entrySet().stream().anyMatch(sink -> !flushAt.test(sink.getKey(), sink.getValue()))) {
             return Optional.empty();
@@ -65,7 +65,7 @@ final class EndOfInput {
         }
     }
 
-    private Optional<End> look(Progress progress, long nowMs) throws InterruptedException {
+    private Optional<End> look(Progress progress, long nowMs) {
         Look before = lastLook;
         lastLook = null;
         // A job whose topics are newer than the list would seem to stand still, and the sinks would flush too early.
@@ -93,12 +93,11 @@ final class EndOfInput {
         return Optional.of(new End(topics.names(), counted));
     }
 
-    private Backlog.Listing list() throws InterruptedException {
+    private Backlog.Listing list() {
         return backlog.list(topic -> subscribers.stream().anyMatch(part -> part.reads(topic)));
     }
 
-    private boolean jobsStandStill(Backlog.Listing topics, Map<Subscriber, Backlog.Snapshot> groups)
-            throws InterruptedException {
+    private boolean jobsStandStill(Backlog.Listing topics, Map<Subscriber, Backlog.Snapshot> groups) {
         Map<Subscriber, Backlog.Snapshot> before = lastJobs;
         lastJobs = null;
         for (Subscriber job : subscribers) {
@@ -114,8 +113,8 @@ final class EndOfInput {
         return groups.isEmpty() || groups.equals(before);
     }
 
-    private boolean sinksAreThrough(Backlog.Listing topics, Progress progress, Map<Subscriber, Backlog.Snapshot> groups)
-            throws InterruptedException {
+    private boolean sinksAreThrough(
+            Backlog.Listing topics, Progress progress, Map<Subscriber, Backlog.Snapshot> groups) {
         boolean through = true;
         for (Subscriber sink : subscribers) {
             if (!sink.isJob()) {

@@ -41,7 +41,7 @@ public final class EndWatch {
     }
 
     /** Returns the end once all input is processed. */
-    public Optional<End> check(Progress progress, long nowMs) throws InterruptedException {
+    public Optional<End> check(Progress progress, long nowMs) {
         if (!inputHasEnded(progress)) {
             schedule.notYet();
             end.notYet();

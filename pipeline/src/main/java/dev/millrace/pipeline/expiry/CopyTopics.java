@@ -6,6 +6,7 @@ import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.TopicKindClient;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.util.HashMap;
@@ -14,10 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -26,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 final class CopyTopics implements Trimming.Topics {
 
     private final RunningWorker worker;
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Subscriber sink;
     private final ConnectorLedger ofSink;
 
@@ -37,7 +35,7 @@ final class CopyTopics implements Trimming.Topics {
 
     CopyTopics(RunningWorker worker, Subscriber sink, ConnectorLedger ofSink) {
         this.worker = worker;
-        this.admin = worker.admin();
+        this.cluster = worker.cluster();
         this.sink = sink;
         this.ofSink = ofSink;
     }
@@ -45,12 +43,10 @@ final class CopyTopics implements Trimming.Topics {
     @Override
     public Map<TopicPartition, Long> bytes() {
         if (brokers.isEmpty()) {
-            brokers = Futures.get(admin.describeCluster().nodes(), "list the brokers").stream()
-                    .map(Node::id)
-                    .toList();
+            brokers = cluster.brokers().stream().map(Node::id).toList();
         }
         Map<TopicPartition, Long> bytes = new HashMap<>();
-        Futures.get(admin.describeLogDirs(brokers).allDescriptions(), "measure the topics").values().stream()
+        Futures.get(worker.admin().describeLogDirs(brokers).allDescriptions(), "measure the topics").values().stream()
                 .flatMap(folders -> folders.values().stream())
                 .forEach(folder -> folder.replicaInfos().forEach((partition, log) -> {
                     if (log.size() > 0 && sink.reads(partition.topic())) {
@@ -62,26 +58,17 @@ final class CopyTopics implements Trimming.Topics {
 
     @Override
     public Map<TopicPartition, Trimming.Offsets> offsets(Set<TopicPartition> partitions) {
-        Map<TopicPartition, OffsetAndMetadata> committed = Futures.get(
-                admin.listConsumerGroupOffsets(sink.group()).partitionsToOffsetAndMetadata(),
-                "read the sink's offsets");
-        Map<TopicPartition, Long> starts = offsets(partitions, OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(partitions, OffsetSpec.latest());
+        Map<TopicPartition, Long> committed = cluster.committed(sink.group());
+        Map<TopicPartition, Long> starts = cluster.starts(partitions);
+        Map<TopicPartition, Long> ends = cluster.ends(partitions);
         return partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> {
-            OffsetAndMetadata commit = committed.get(partition);
+            long commit = committed.getOrDefault(partition, 0L);
             return new Trimming.Offsets(
                     requireNonNull(starts.get(partition)),
-                    commit == null ? 0 : commit.offset(),
+                    commit,
                     ofSink.position(partition),
                     requireNonNull(ends.get(partition)));
         }));
-    }
-
-    private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which) {
-        var answer = admin.listOffsets(partitions.stream().collect(Collectors.toMap(each -> each, each -> which)));
-        return Futures.get(answer.all(), "find the ends of the topics").entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, found -> found.getValue().offset()));
     }
 
     @Override
@@ -92,7 +79,7 @@ final class CopyTopics implements Trimming.Topics {
                     kinds.change(partition.topic(), TopicKind.EVENTS);
                 }
             }
-            Futures.get(admin.deleteRecords(arrived).all(), "delete the records that have arrived");
+            Futures.get(worker.admin().deleteRecords(arrived).all(), "delete the records that have arrived");
         } catch (KafkaException e) {
             deletable.clear(); // An ExpiryRound may have made a table of one.
             throw e;

@@ -105,7 +105,7 @@ public final class Expiry implements AutoCloseable {
     }
 
     private void renew(RunningWorker running) {
-        var renewal = new OffsetRenewal(running.admin(), running::visitorOf);
+        var renewal = new OffsetRenewal(running.cluster(), running::visitorOf);
         long intervalMs = renewal.retentionMs() / ROUNDS_PER_RETENTION;
         if (renewalMs == 0) {
             renewalMs = clock.millis() + Math.min(intervalMs, FIRST_RENEWAL_MS_MAX);
@@ -121,7 +121,7 @@ public final class Expiry implements AutoCloseable {
     private void round(RunningWorker running) {
         worker.catchUp();
         try (TopicKindClient kinds = running.topicKinds()) {
-            new ExpiryRound(running.admin(), kinds, Scope.of(worker, ofRun))
+            new ExpiryRound(running.cluster(), kinds, Scope.of(worker, ofRun))
                     .run(clock.millis())
                     .ifPresent(retentionMs ->
                             pauseMs = Math.max(PAUSE_MS_MIN, Math.min(pauseMs, retentionMs / ROUNDS_PER_RETENTION)));

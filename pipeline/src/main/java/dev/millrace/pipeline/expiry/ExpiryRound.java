@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.worker.client.TopicKindClient;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -28,25 +28,13 @@ import org.slf4j.LoggerFactory;
  * Looks once at the topics of a {@link Scope}. It gives those of sources their kind, and makes a table of each whose rows have keys. Of events, it deletes those that the
  * broker's default retention would have deleted, as far as all sinks and jobs have read them. A failure keeps the records.
  */
-final class ExpiryRound {
+record ExpiryRound(ClusterAdmin cluster, TopicKindClient kinds, Scope scope) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryRound.class);
 
-    private final Admin admin;
-    private final TopicKindClient kinds;
-    private final Scope scope;
-
-    ExpiryRound(Admin admin, TopicKindClient kinds, Scope scope) {
-        this.admin = admin;
-        this.kinds = kinds;
-        this.scope = scope;
-    }
-
     /** Returns the shortest retention among the topics of events. */
     OptionalLong run(long nowMs) {
-        List<String> written = Futures.get(admin.listTopics().names(), "list topics").stream()
-                .filter(scope::writes)
-                .toList();
+        List<String> written = cluster.topics().stream().filter(scope::writes).toList();
         Map<String, Long> retentionMs = new HashMap<>();
         // Plain connectors need no right to read the settings of their topics.
         kinds.settings(written, (topic, e) -> LOG.debug("Kind not known: topic={} error={}", topic, e.getMessage()))
@@ -79,11 +67,9 @@ final class ExpiryRound {
 
     /** Returns the first offset to keep, for each partition that has records before it. */
     private Map<TopicPartition, Long> expired(Map<String, Long> retentionMs, long nowMs) {
-        List<TopicPartition> partitions =
-                answers(admin.describeTopics(retentionMs.keySet()).topicNameValues()).values().stream()
-                        .flatMap(topic -> topic.partitions().stream()
-                                .map(each -> new TopicPartition(topic.name(), each.partition())))
-                        .toList();
+        List<TopicPartition> partitions = ClusterAdmin.partitionsOf(
+                answers(cluster.client().describeTopics(retentionMs.keySet()).topicNameValues())
+                        .values());
         Map<TopicPartition, Long> starts = offsets(partitions, partition -> OffsetSpec.earliest());
         // The ends come first: a record that arrives after them is not taken for an old one.
         Map<TopicPartition, Long> ends = offsets(partitions, partition -> OffsetSpec.latest());
@@ -104,9 +90,10 @@ final class ExpiryRound {
 
     private Map<TopicPartition, Long> offsets(
             List<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> which) {
-        var result = admin.listOffsets(
-                partitions.stream().collect(Collectors.toMap(partition -> partition, which)),
-                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
+        var result = cluster.client()
+                .listOffsets(
+                        partitions.stream().collect(Collectors.toMap(partition -> partition, which)),
+                        new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
         return answers(partitions.stream()
                 .collect(Collectors.toMap(partition -> partition, partition -> result.partitionResult(partition)
                         .thenApply(found -> found.offset()))));
@@ -115,23 +102,20 @@ final class ExpiryRound {
     private Readers readers() {
         Map<Subscriber, Map<TopicPartition, Long>> committed = new HashMap<>();
         for (Subscriber reader : scope.readers()) {
-            Map<TopicPartition, Long> offsets = new HashMap<>();
             try {
-                Futures.get(
-                                admin.listConsumerGroupOffsets(reader.group()).partitionsToOffsetAndMetadata(),
-                                "read the offsets of group " + reader.group())
-                        .forEach((partition, offset) -> offsets.put(partition, offset == null ? 0 : offset.offset()));
+                committed.put(reader, cluster.committed(reader.group()));
             } catch (KafkaException e) {
                 keeps("the input of " + reader.label(), e);
+                committed.put(reader, Map.of());
             }
-            committed.put(reader, offsets);
         }
         return new Readers(committed);
     }
 
     private void delete(Map<TopicPartition, Long> before) {
         if (!before.isEmpty()) {
-            answers(admin.deleteRecords(before.entrySet().stream()
+            answers(cluster.client()
+                            .deleteRecords(before.entrySet().stream()
                                     .collect(Collectors.toMap(
                                             Map.Entry::getKey, keep -> RecordsToDelete.beforeOffset(keep.getValue()))))
                             .lowWatermarks())

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.expiry;
 
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.time.Duration;
 import java.util.Collection;
@@ -7,14 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,23 +34,23 @@ final class OffsetRenewal {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 300;
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Function<String, Consumer<?, ?>> members;
 
     /** @param members creates a consumer of a classic group, which commits nothing */
-    OffsetRenewal(Admin admin, Function<String, Consumer<?, ?>> members) {
-        this.admin = admin;
+    OffsetRenewal(ClusterAdmin cluster, Function<String, Consumer<?, ?>> members) {
+        this.cluster = cluster;
         this.members = members;
     }
 
     /** Returns the time after which the brokers delete the offsets of a group without members. */
     long retentionMs() {
         try {
-            Node node = Futures.get(admin.describeCluster().nodes(), "list the brokers")
-                    .iterator()
-                    .next();
+            Node node = cluster.brokers().iterator().next();
             var broker = new ConfigResource(ConfigResource.Type.BROKER, node.idString());
-            return Futures.get(admin.describeConfigs(List.of(broker)).all(), "describe a broker").values().stream()
+            return Futures.get(cluster.client().describeConfigs(List.of(broker)).all(), "describe a broker")
+                    .values()
+                    .stream()
                     .flatMap(config -> config.entries().stream())
                     .filter(entry -> entry.name().equals(RETENTION))
                     .map(ConfigEntry::value)
@@ -68,27 +66,14 @@ final class OffsetRenewal {
     void renew(Collection<String> groups) {
         for (String group : groups) {
             try {
-                Set<String> topics = topicsWithOffsets(group);
-                if (!topics.isEmpty() && isEmpty(group)) {
+                Set<String> topics = cluster.committedTopics(group);
+                if (!topics.isEmpty() && cluster.group(group).orElseThrow().groupState() == GroupState.EMPTY) {
                     visit(group, topics);
                 }
             } catch (KafkaException e) {
                 LOG.warn("The offsets of group {} may expire, will try again: error={}", group, e.getMessage());
             }
         }
-    }
-
-    private Set<String> topicsWithOffsets(String group) {
-        return Futures.get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(), "read its offsets")
-                .keySet()
-                .stream()
-                .map(TopicPartition::topic)
-                .collect(Collectors.toSet());
-    }
-
-    private boolean isEmpty(String group) {
-        return Futures.get(admin.describeConsumerGroups(List.of(group)).all(), "describe it").values().stream()
-                .allMatch(described -> described.groupState() == GroupState.EMPTY);
     }
 
     /** In a group with members, the offsets of topics without a subscriber expire. */

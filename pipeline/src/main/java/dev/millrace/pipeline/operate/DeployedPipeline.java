@@ -6,7 +6,6 @@ import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
@@ -22,7 +21,6 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +51,7 @@ public record DeployedPipeline(
 
     public static Optional<DeployedPipeline> find(ConnectWorker worker, String name) {
         List<Deployment> deployments = new Annotations(worker).deployments();
-        Set<String> topics = topics(worker);
+        Set<String> topics = worker.worker().cluster().topics();
         return among(name, deployments, parts(worker.worker(), deployments, topics), topics);
     }
 
@@ -103,11 +101,10 @@ public record DeployedPipeline(
 
     /** Returns the parts of all pipelines, and of none. */
     public static List<DeployedPart> allParts(ConnectWorker worker) {
-        return parts(worker.worker(), new Annotations(worker).deployments(), topics(worker));
-    }
-
-    private static Set<String> topics(ConnectWorker worker) {
-        return AdminAnswers.get(worker.worker().admin().listTopics().names(), "Cannot list the topics");
+        return parts(
+                worker.worker(),
+                new Annotations(worker).deployments(),
+                worker.worker().cluster().topics());
     }
 
     private static List<DeployedPart> parts(RunningWorker worker, List<Deployment> deployments, Set<String> topics) {
@@ -119,22 +116,12 @@ public record DeployedPipeline(
                 ConnectorPlan plan = image.connector(connector);
                 if (plan != null) {
                     parts.add(DeployedPart.of(
-                            worker, plan, deployment, outline, topics, group -> committed(worker, group)));
+                            worker, plan, deployment, outline, topics, worker.cluster()::committedTopics));
                 }
             }
         }
         parts.sort(Comparator.comparing(DeployedPart::connector));
         return parts;
-    }
-
-    private static List<String> committed(RunningWorker worker, String group) {
-        return AdminAnswers.get(
-                        worker.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
-                        "Cannot read the offsets of group " + group)
-                .keySet()
-                .stream()
-                .map(TopicPartition::topic)
-                .toList();
     }
 
     public List<DeployedPart> selected(ConnectorType type) {

@@ -19,6 +19,7 @@ import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.worker.storage.StorageTopic;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Account;
@@ -71,8 +72,7 @@ public final class PipelineRights {
     /** Returns the rights of a run, which also keeps its worker's state and counts the dead letters. */
     public static Rights ofRun(Plan plan, WorkerConfig worker) {
         Rights rights = ofParts(plan, worker);
-        for (WorkerConfig.StorageTopic topic :
-                List.of(worker.configTopic(), worker.offsetTopic(), worker.statusTopic())) {
+        for (StorageTopic topic : List.of(worker.configTopic(), worker.offsetTopic(), worker.statusTopic())) {
             addStorage(rights, RUN, topic.name());
         }
         plan.graph().errors().deadLetterTopics().forEach(topic -> rights.add(RUN, literal(TOPIC, topic), READ));

@@ -7,6 +7,7 @@ import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.JobTopics;
@@ -114,7 +115,7 @@ class BacklogTest {
 
     private boolean isEmpty() throws InterruptedException {
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
-            var backlog = new Backlog(admin, probe);
+            var backlog = new Backlog(admin, new BoundedReader(() -> probe));
             var sink = Subscriber.ofSink(
                     "sink",
                     Map.of("topics.regex", partition.topic() + ".*", "consumer.override.group.id", partition.topic()));
@@ -144,7 +145,9 @@ class BacklogTest {
         var flushed = new ArrayList<String>();
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
             var end = new EndOfInput(
-                    List.of(job, sink), new Backlog(admin, probe), (name, ends) -> flushed.add(name.name()));
+                    List.of(job, sink),
+                    new Backlog(admin, new BoundedReader(() -> probe)),
+                    (name, ends) -> flushed.add(name.name()));
             end.reached(progress, 0);
             assertThat(flushed).as("while the job lacks its topic").hasSize(1);
 
@@ -169,7 +172,9 @@ class BacklogTest {
                         new ByteArraySerializer(),
                         new ByteArraySerializer())) {
             var end = new EndOfInput(
-                    List.of(sink), new Backlog(admin, probe), (name, ends) -> !asked.add(ends.get(partition)));
+                    List.of(sink),
+                    new Backlog(admin, new BoundedReader(() -> probe)),
+                    (name, ends) -> !asked.add(ends.get(partition)));
             end.reached(progress, 0);
             producer.send(new ProducerRecord<>(partition.topic(), new byte[1])).get();
             end.reached(progress, EndOfInput.FLUSH_WAIT_MS_MAX - 1);
@@ -229,7 +234,7 @@ class BacklogTest {
             member.poll(Duration.ofMillis(100));
         }
         try (var probe = consumer(Map.of("isolation.level", "read_committed"))) {
-            var backlog = new Backlog(admin, probe);
+            var backlog = new Backlog(admin, new BoundedReader(() -> probe));
             var job = Subscriber.withUnknownTopics("job", Account.Kind.JOB, partition.topic());
             assertThat(backlog.isEmpty(backlog.of(job, backlog.list(job::reads))))
                     .isTrue();

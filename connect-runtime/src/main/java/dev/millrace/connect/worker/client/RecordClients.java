@@ -5,6 +5,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** Creates the clients for dead letters and single scans from the settings of other clients. */
@@ -37,10 +38,10 @@ public final class RecordClients {
         return ClientFactory.consumer(readerSettings(configured));
     }
 
-    /** Creates such a consumer whose end offsets are the high watermarks. */
-    public static Consumer<byte[], byte[]> uncommittedReader(Map<String, Object> configured) {
+    /** Creates such a consumer with an isolation level of its own. */
+    public static Consumer<byte[], byte[]> reader(Map<String, Object> configured, IsolationLevel isolation) {
         Map<String, Object> settings = readerSettings(configured);
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted");
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         return ClientFactory.consumer(settings);
     }
 

@@ -5,18 +5,18 @@ import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicEnsurer;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.connect.worker.storage.Futures;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -38,7 +38,7 @@ public final class TopicCreator implements TopicEnsurer {
     /** Keeps a request well below the number of partitions that a controller creates at once. */
     private static final int TOPICS_PER_REQUEST_MAX = 250;
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Function<String, NewTopic> wanted;
     private final TaskClock clock;
     private final Supplier<List<String>> expected;
@@ -52,7 +52,7 @@ public final class TopicCreator implements TopicEnsurer {
     public TopicCreator(
             Admin admin, Function<String, NewTopic> wanted, Supplier<List<String>> expected, TaskClock clock) {
         this.expected = expected;
-        this.admin = admin;
+        this.cluster = new ClusterAdmin(admin);
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -63,14 +63,9 @@ public final class TopicCreator implements TopicEnsurer {
             return;
         }
         Set<String> topics = withExpected(topic);
-        try {
-            Set<String> missing = missing(topics);
-            if (!missing.isEmpty()) {
-                create(missing);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("Interrupted while topic " + topic + " was made", e);
+        Set<String> missing = missing(topics);
+        if (!missing.isEmpty()) {
+            create(missing);
         }
         ensured.addAll(topics);
     }
@@ -89,11 +84,11 @@ public final class TopicCreator implements TopicEnsurer {
 
     private Set<String> missing(Set<String> topics) {
         Map<String, KafkaFuture<TopicDescription>> answers =
-                admin.describeTopics(topics).topicNameValues();
+                cluster.client().describeTopics(topics).topicNameValues();
         Set<String> missing = new LinkedHashSet<>();
         answers.forEach((topic, answer) -> {
             try {
-                if (AdminAnswers.find(answer, "Cannot look up topic " + topic, UnknownTopicOrPartitionException.class)
+                if (cluster.find(answer, "describe topic " + topic, UnknownTopicOrPartitionException.class)
                         .isEmpty()) {
                     missing.add(topic);
                 }
@@ -127,19 +122,18 @@ public final class TopicCreator implements TopicEnsurer {
         }
     }
 
-    private void create(Set<String> topics) throws InterruptedException {
+    private void create(Set<String> topics) {
         List<NewTopic> settings = topics.stream().map(wanted).toList();
-        Map<String, KafkaFuture<Void>> answers = admin.createTopics(settings).values();
+        Map<String, KafkaFuture<Void>> answers =
+                cluster.client().createTopics(settings).values();
         for (NewTopic topic : settings) {
             try {
-                Objects.requireNonNull(answers.get(topic.name())).get();
+                Futures.get(Objects.requireNonNull(answers.get(topic.name())), "create topic " + topic.name());
                 LOG.info("Created topic {} with {} partitions", topic.name(), topic.numPartitions());
-            } catch (ExecutionException e) {
+            } catch (ConnectException e) {
                 if (!(e.getCause() instanceof TopicExistsException)) {
                     throw MissingAclException.explain(
-                            AdminAnswers.failure("Cannot create topic " + topic.name(), e),
-                            Login.CONNECTOR,
-                            Right.onTopic(AclOperation.CREATE, topic.name()));
+                            e, Login.CONNECTOR, Right.onTopic(AclOperation.CREATE, topic.name()));
                 }
             }
         }
@@ -150,15 +144,16 @@ public final class TopicCreator implements TopicEnsurer {
      * Waits until all partitions have a leader. Otherwise a broker may take an idempotent producer's second batch while it
      * still refuses the first, and the producer would need minutes to recover.
      */
-    private void awaitLeaders(Set<String> topics) throws InterruptedException {
+    private void awaitLeaders(Set<String> topics) {
         String topic = String.join(", ", topics);
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             try {
-                var described = admin.describeTopics(topics).allTopicNames().get();
-                AdminAnswers.offsets(admin, described.values(), OffsetSpec.latest())
-                        .get();
+                cluster.ends(cluster.partitions(topics));
                 return;
-            } catch (ExecutionException e) {
+            } catch (ConnectException e) {
+                if (e.getCause() instanceof InterruptedException) {
+                    throw e;
+                }
                 LOG.debug("Topic {} is not ready yet: {}", topic, e.getMessage());
                 if (!clock.pause(RETRY_MS)) {
                     return; // The task has to stop.

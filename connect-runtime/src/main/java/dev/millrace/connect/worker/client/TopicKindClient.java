@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.storage.Futures;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,20 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the {@link TopicKind} of topics. Not thread-safe. */
 public final class TopicKindClient implements AutoCloseable {
@@ -51,13 +46,12 @@ public final class TopicKindClient implements AutoCloseable {
     public record Settings(Map<String, String> own, long defaultRetentionMs) {}
 
     private final Admin admin;
-    private final Supplier<Consumer<byte[], byte[]>> readers;
-    private @Nullable Consumer<byte[], byte[]> reader;
+    private final BoundedReader reader;
 
-    /** @param readers creates a consumer without a group, at the first need */
-    public TopicKindClient(Admin admin, Supplier<Consumer<byte[], byte[]>> readers) {
+    /** @param reader is closed with this client */
+    public TopicKindClient(Admin admin, BoundedReader reader) {
         this.admin = admin;
-        this.readers = readers;
+        this.reader = reader;
     }
 
     /** Returns the kind with which a source creates a topic. */
@@ -111,19 +105,13 @@ public final class TopicKindClient implements AutoCloseable {
     }
 
     private boolean hasKeys(String topic) {
-        if (reader == null) {
-            reader = readers.get();
-        }
-        Consumer<byte[], byte[]> consumer = reader;
         var keys = new Keys();
-        for (TopicPartition partition : TopicScan.partitions(consumer, topic)) {
+        for (TopicPartition partition : reader.partitions(topic)) {
             List<TopicPartition> one = List.of(partition);
-            long start = requireNonNull(consumer.beginningOffsets(one).get(partition));
-            long end = requireNonNull(consumer.endOffsets(one).get(partition));
+            long start = requireNonNull(reader.starts(one).get(partition));
+            long end = requireNonNull(reader.ends(one).get(partition));
             for (long from : end - start > SAMPLE ? List.of(start, end - SAMPLE) : List.of(start)) {
-                consumer.assign(one);
-                consumer.seek(partition, from);
-                TopicScan.read(consumer, one, record -> {
+                reader.read(partition, from, record -> {
                     keys.some |= record.key() != null;
                     keys.lacking |=
                             record.key() == null && record.value() != null; // An empty table has a record without both.
@@ -156,8 +144,6 @@ public final class TopicKindClient implements AutoCloseable {
 
     @Override
     public void close() {
-        if (reader != null) {
-            reader.close(CloseOptions.timeout(Duration.ZERO));
-        }
+        reader.close();
     }
 }

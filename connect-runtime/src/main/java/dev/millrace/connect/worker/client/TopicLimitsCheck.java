@@ -4,13 +4,12 @@ import dev.millrace.connect.task.ProduceCheck;
 import dev.millrace.connect.task.TaskClock;
 import dev.millrace.connect.task.TopicEnsurer;
 import dev.millrace.connect.task.TopicLimits;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -23,7 +22,7 @@ public final class TopicLimitsCheck implements ProduceCheck {
     /** A refusal rests on limits of at most this age, so that a raised limit applies without a restart. */
     private static final long AGE_MS_MAX = 1_000;
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final TopicEnsurer topics;
     private final TaskClock clock;
     private final int requestBytesMax;
@@ -34,7 +33,7 @@ public final class TopicLimitsCheck implements ProduceCheck {
 
     /** Creates a check for the configured settings of a producer. After {@code topics}, a topic must exist. */
     public TopicLimitsCheck(Admin admin, TopicEnsurer topics, Map<String, Object> producer, TaskClock clock) {
-        this.admin = admin;
+        this.cluster = new ClusterAdmin(admin);
         this.topics = topics;
         this.clock = clock;
         this.requestBytesMax = RecordClients.requestBytesMax(producer);
@@ -62,14 +61,7 @@ public final class TopicLimitsCheck implements ProduceCheck {
     }
 
     private Known lookUp(String topic) {
-        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Map<String, String> settings = new HashMap<>();
-        AdminAnswers.find(
-                        admin.describeConfigs(Set.of(resource)).all(),
-                        "Cannot read the config of topic " + topic,
-                        TopicAuthorizationException.class)
-                .map(configs -> configs.get(resource))
-                .ifPresent(config -> config.entries().forEach(entry -> settings.put(entry.name(), entry.value())));
+        Map<String, String> settings = cluster.settings(topic, TopicAuthorizationException.class);
         Known found = new Known(TopicLimits.of(requestBytesMax, compression, settings), clock.nowMs());
         known.put(topic, found);
         return found;

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.code;
 
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +40,7 @@ final class BrokerAddresses implements Supplier<List<String>> {
     @Override
     public List<String> get() {
         List<String> addresses = new ArrayList<>(bootstrapServers);
-        Collection<Node> nodes = Futures.get(admin.describeCluster().nodes(), "list the brokers");
+        Collection<Node> nodes = new ClusterAdmin(admin).brokers();
         nodes.forEach(node -> addresses.add(node.host() + ":" + node.port()));
         // A broker that advertises localhost may still listen on all interfaces, as in Apache Kafka's example files.
         List<ConfigResource> brokers = nodes.stream()

@@ -1,24 +1,24 @@
 package dev.millrace.connect.worker.code;
 
-import dev.millrace.connect.worker.storage.StorageTopics;
+import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.storage.StorageTopic;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 
 /**
  * The worker's access to the cluster that stores its configs.
  *
  * @param configTopic gives the code topic its name and settings
- * @param readers creates consumers without a group
+ * @param readers creates readers of committed records
  * @param configs reads the present configs of all connectors, and their revisions, as texts
  */
 public record CodeCluster(
-        StorageTopics.Wanted configTopic,
+        StorageTopic configTopic,
         List<String> bootstrapServers,
         Admin admin,
-        Supplier<Consumer<byte[], byte[]>> readers,
+        Supplier<BoundedReader> readers,
         Supplier<Producer<byte[], byte[]>> producers,
         Supplier<List<String>> configs) {
 

@@ -2,9 +2,8 @@ package dev.millrace.connect.worker.code;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.Futures;
-import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -48,11 +46,11 @@ final class CodeTopic implements CodeLog {
 
     @Override
     public List<Upload> uploads() {
-        try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
-            if (TopicScan.partitions(consumer, name).isEmpty()) {
+        try (BoundedReader topic = cluster.readers().get()) {
+            if (topic.partitions(name).isEmpty()) {
                 return List.of();
             }
-            return TopicScan.newestValues(consumer, List.of(index)).entrySet().stream()
+            return topic.newestValues(List.of(index)).entrySet().stream()
                     .map(record -> parse(record.getKey(), record.getValue()))
                     .toList();
         }
@@ -69,14 +67,11 @@ final class CodeTopic implements CodeLog {
 
     @Override
     public long prepare() {
-        StorageTopics.Wanted configs = cluster.configTopic();
-        var wanted = new StorageTopics.Wanted(name, PARTITIONS, configs.copies(), configs.settings());
-        if (new StorageTopics(cluster.admin()).ensure(List.of(wanted)).getOrDefault(name, 0) < PARTITIONS) {
+        if (new StorageTopics(cluster.admin()).ensure(cluster.configTopic().as(name, PARTITIONS)) < PARTITIONS) {
             throw new ConnectException("Topic " + name + " has one partition: raise the number to " + PARTITIONS);
         }
-        try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
-            consumer.assign(List.of(pieces)); // It logs a warning for the end of any other partition.
-            return consumer.endOffsets(List.of(pieces), StorageLog.TIMEOUT).getOrDefault(pieces, 0L);
+        try (BoundedReader topic = cluster.readers().get()) {
+            return topic.ends(List.of(pieces)).getOrDefault(pieces, 0L);
         }
     }
 
@@ -102,10 +97,8 @@ final class CodeTopic implements CodeLog {
     private boolean scan(Upload upload, long fromOffset, PieceReader reader) {
         String prefix = piecePrefix(upload);
         var wantsMore = new AtomicBoolean(true);
-        try (Consumer<byte[], byte[]> consumer = cluster.readers().get()) {
-            consumer.assign(List.of(pieces));
-            consumer.seek(pieces, fromOffset);
-            TopicScan.read(consumer, List.of(pieces), record -> {
+        try (BoundedReader topic = cluster.readers().get()) {
+            topic.read(pieces, fromOffset, record -> {
                 String key = new String(record.key(), StandardCharsets.UTF_8);
                 if (key.startsWith(prefix) && record.value() != null) {
                     wantsMore.set(reader.read(Integer.parseInt(key.substring(prefix.length())), record.value()));

@@ -15,11 +15,10 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.DeadLetter;
-import dev.millrace.connect.worker.client.AdminAnswers;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +31,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -113,8 +110,8 @@ final class ConnectorQueue implements AutoCloseable {
         return owner;
     }
 
-    Admin admin() {
-        return admin;
+    ClusterAdmin cluster() {
+        return new ClusterAdmin(admin);
     }
 
     String topic() {
@@ -136,16 +133,16 @@ final class ConnectorQueue implements AutoCloseable {
             return 0;
         }
         try (var reader = reader(true)) {
-            List<TopicPartition> partitions = partitions(queue);
-            reader.assign(partitions);
-            Map<TopicPartition, Long> ends = reader.endOffsets(partitions);
+            List<TopicPartition> partitions = ClusterAdmin.partitionsOf(List.of(queue));
+            Map<TopicPartition, Long> ends = reader.ends(partitions);
+            Map<TopicPartition, Long> firsts = new HashMap<>();
             Map<String, SettledLetters> settled = new HashMap<>();
             long skipped = 0;
-            for (var beginning : reader.beginningOffsets(partitions).entrySet()) {
+            for (var beginning : reader.starts(partitions).entrySet()) {
                 TopicPartition partition = beginning.getKey();
                 long first = Math.max(
                         beginning.getValue(), start.of(partition.partition(), requireNonNull(ends.get(partition))));
-                reader.seek(partition, first);
+                firsts.put(partition, first);
                 settled.put(queue.topicId() + ":" + partition.partition(), new SettledLetters(first));
                 skipped += first - beginning.getValue();
             }
@@ -153,7 +150,7 @@ final class ConnectorQueue implements AutoCloseable {
             DeadLetter.State nameless = ownsNameless() ? DeadLetter.State.PENDING : DeadLetter.State.UNCLAIMED;
             Set<String> otherJobs = otherJobs();
             boolean isJob = owner.type() == ConnectorType.JOB;
-            TopicScan.read(reader, partitions, record -> {
+            reader.read(partitions, firsts, record -> {
                 DeadLetter.State open = isJob
                         ? claimOfJob(record.headers(), otherJobs)
                         : claimOfConnector(record.headers(), otherJobs, nameless);
@@ -210,7 +207,7 @@ final class ConnectorQueue implements AutoCloseable {
     private void readMarks(Map<String, SettledLetters> settled) {
         describe(replayTopic).ifPresent(topic -> {
             try (var reader = reader(owner.type() != ConnectorType.SINK)) {
-                SettledLetters.read(reader, partitions(topic), settled);
+                SettledLetters.read(reader, ClusterAdmin.partitionsOf(List.of(topic)), settled);
             }
         });
     }
@@ -228,21 +225,12 @@ final class ConnectorQueue implements AutoCloseable {
     }
 
     private Optional<TopicDescription> describe(String topic) {
-        return AdminAnswers.topic(admin, topic, UnknownTopicOrPartitionException.class);
+        return cluster().describe(topic, UnknownTopicOrPartitionException.class);
     }
 
-    private Consumer<byte[], byte[]> reader(boolean committedOnly) {
+    private BoundedReader reader(boolean committedOnly) {
         Map<String, Object> consumer = worker.clients().deadLetterConsumerSettings(owner);
-        if (committedOnly) {
-            consumer.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        }
-        return RecordClients.reader(consumer);
-    }
-
-    private static List<TopicPartition> partitions(TopicDescription topic) {
-        return topic.partitions().stream()
-                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
-                .toList();
+        return committedOnly ? BoundedReader.committed(consumer) : BoundedReader.of(consumer);
     }
 
     @Override

@@ -2,18 +2,19 @@ package dev.millrace.connect.worker.deadletter;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
+import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,9 @@ final class Overtaking {
         if (sent.isEmpty()) {
             return;
         }
-        Map<String, Object> settings = new HashMap<>(consumerSettings);
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted"); // The replay's transaction is open.
-        try (var tail = new TopicTail(settings)) {
-            tail.add(positions);
+        // The replay's transaction is open.
+        try (var reader =
+                new BoundedReader(() -> RecordClients.reader(consumerSettings, IsolationLevel.READ_UNCOMMITTED))) {
             Map<UUID, ConsumerRecord<byte[], byte[]>> overtaken = new HashMap<>();
             do {
                 overtaken.forEach((key, record) -> onSent(
@@ -61,7 +61,7 @@ final class Overtaking {
                         requireNonNull(sent.get(key)).letterMs()));
                 overtaken.clear();
                 producer.flush();
-                tail.read(record -> note(record, overtaken));
+                reader.follow(positions, record -> note(record, overtaken));
             } while (!overtaken.isEmpty());
         }
     }

@@ -118,7 +118,8 @@ final class ReplayRun {
         Producer<byte[], byte[]> producer =
                 ClientFactory.producer(RecordClients.withRoomForLetters(producerSettings()));
         try {
-            var parts = new DeadLetterParts(worker.settings().groupId(), queue.owner(), queue.admin(), clock);
+            var parts = new DeadLetterParts(
+                    worker.settings().groupId(), queue.owner(), queue.cluster().client(), clock);
             parts.ensureReplayTopic();
             work.accept(producer, parts);
         } catch (RequestRefusedException e) {
@@ -164,7 +165,7 @@ final class ReplayRun {
     private TopicEnsurer topics() {
         Map<String, String> config = queue.owner().config();
         return worker.settings().topicCreation() && TopicCreationRules.isUsedBy(config)
-                ? new TopicCreator(queue.admin(), TopicCreationRules.of(config)::topic, clock)
+                ? new TopicCreator(queue.cluster().client(), TopicCreationRules.of(config)::topic, clock)
                 : topic -> {};
     }
 

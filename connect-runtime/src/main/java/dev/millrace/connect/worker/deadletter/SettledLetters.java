@@ -2,7 +2,7 @@ package dev.millrace.connect.worker.deadletter;
 
 import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.worker.answer.DeadLetter;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -26,9 +25,9 @@ public final class SettledLetters {
     }
 
     /** Returns the number of a queue's present letters that have a mark in one of these replay topics. */
-    public static long count(Consumer<byte[], byte[]> reader, TopicDescription queue, Collection<String> replayTopics) {
+    public static long count(BoundedReader reader, TopicDescription queue, Collection<String> replayTopics) {
         Map<String, SettledLetters> settled = new HashMap<>();
-        reader.beginningOffsets(TopicScan.partitions(reader, queue.name()))
+        reader.starts(reader.partitions(queue.name()))
                 .forEach((partition, first) ->
                         settled.put(queue.topicId() + ":" + partition.partition(), new SettledLetters(first)));
         read(
@@ -43,8 +42,8 @@ public final class SettledLetters {
     }
 
     /** @param settled receives the marks, by the part of a letter's key before its offset */
-    static void read(Consumer<byte[], byte[]> reader, List<TopicPartition> marks, Map<String, SettledLetters> settled) {
-        TopicScan.read(reader, marks, record -> {
+    static void read(BoundedReader reader, List<TopicPartition> marks, Map<String, SettledLetters> settled) {
+        reader.read(marks, Map.of(), record -> {
             String key = String.valueOf(ReplayRecords.letterId(record));
             int colon = key.lastIndexOf(':');
             SettledLetters letters = settled.get(key.substring(0, Math.max(0, colon)));

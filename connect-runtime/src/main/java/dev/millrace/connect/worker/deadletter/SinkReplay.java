@@ -9,8 +9,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RecordIdentity;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.SinkRows;
-import dev.millrace.connect.worker.client.AdminAnswers;
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.Arrays;
@@ -41,7 +40,8 @@ final class SinkReplay implements ReplayTarget {
     private final ConnectorQueue queue;
     private final TargetTopics topics;
     private final SinkRows rows;
-    private final TopicTail tail;
+    private final BoundedReader reader;
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Set<String> existing;
 
     /** The rows of the candidates. */
@@ -91,9 +91,9 @@ final class SinkReplay implements ReplayTarget {
         this.worker = worker;
         this.queue = queue;
         this.topics = new TargetTopics(worker, queue);
-        this.existing = AdminAnswers.get(queue.admin().listTopics().names(), "Cannot list the topics");
+        this.existing = queue.cluster().topics();
         this.rows = new SinkRows(worker.worker().plugins(), queue.owner().config());
-        this.tail = new TopicTail(clients.sinkConsumerSettings(queue.owner()));
+        this.reader = BoundedReader.of(clients.sinkConsumerSettings(queue.owner()));
     }
 
     @Override
@@ -129,8 +129,8 @@ final class SinkReplay implements ReplayTarget {
 
     @Override
     public void readLaterRecords() {
-        since.forEach(tail::add);
-        tail.read(record -> {
+        since.forEach((topic, timeMs) -> positions.putAll(reader.offsetsAt(reader.partitions(topic), timeMs)));
+        reader.follow(positions, record -> {
             UUID row = rows.of(record);
             Version known = newest.get(row);
             if (newest.containsKey(row) && (known == null || known.isReplacedBy(record))) {
@@ -179,7 +179,7 @@ final class SinkReplay implements ReplayTarget {
             }
             if (checkpoint < 0 && isReplaceable()) {
                 checkpoint = Futures.get(
-                                producer.send(ReplayRecords.checkpoint(queue.replayTopic(), tail.positions())),
+                                producer.send(ReplayRecords.checkpoint(queue.replayTopic(), positions)),
                                 "write to topic " + queue.replayTopic())
                         .offset();
             }
@@ -192,12 +192,7 @@ final class SinkReplay implements ReplayTarget {
     private void subscribe() {
         String connector = queue.owner().task().connector();
         String group = Clients.sinkGroup(connector, queue.owner().config());
-        boolean assigned = AdminAnswers.find(
-                        queue.admin().describeConsumerGroups(Set.of(group)).all(),
-                        "Cannot look up group " + group,
-                        GroupIdNotFoundException.class)
-                .map(groups -> groups.get(group))
-                .stream()
+        boolean assigned = queue.cluster().group(group, GroupIdNotFoundException.class).stream()
                 .flatMap(described -> described.members().stream())
                 .anyMatch(member ->
                         member.assignment().topicPartitions().contains(new TopicPartition(queue.replayTopic(), 0)));
@@ -219,7 +214,7 @@ final class SinkReplay implements ReplayTarget {
 
     @Override
     public void close() {
-        tail.close();
+        reader.close();
         rows.close();
     }
 }

@@ -14,7 +14,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RecordIdentity;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.DeadLetter;
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -222,15 +221,16 @@ final class SourceReplay implements ReplayTarget {
         if (since.isEmpty()) {
             return;
         }
-        consumerSettings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
-        try (var tail = new TopicTail(consumerSettings)) {
-            since.forEach((topic, timeMs) -> {
-                if (tail.add(topic, timeMs)) {
-                    cut.add(topic);
+        try (var reader = BoundedReader.committed(consumerSettings)) {
+            Map<TopicPartition, Long> positions = new HashMap<>();
+            since.forEach((topic, timeMs) -> positions.putAll(reader.offsetsAt(reader.partitions(topic), timeMs)));
+            reader.starts(positions.keySet()).forEach((partition, start) -> {
+                if (start > 0 && start >= positions.getOrDefault(partition, 0L)) {
+                    cut.add(partition.topic());
                 }
             });
-            Map<TopicPartition, Long> next = new HashMap<>(tail.positions());
-            tail.read(record -> {
+            Map<TopicPartition, Long> next = new HashMap<>(positions);
+            reader.follow(positions, record -> {
                 Long expected = next.put(new TopicPartition(record.topic(), record.partition()), record.offset() + 1);
                 if (expected != null && expected != record.offset()) {
                     withGaps.add(record.topic());
@@ -241,7 +241,7 @@ final class SourceReplay implements ReplayTarget {
                     key.hasAppendTime |= record.timestampType() == TimestampType.LOG_APPEND_TIME;
                 }
             });
-            overtaking.watchFrom(tail.positions());
+            overtaking.watchFrom(positions);
         } catch (TopicAuthorizationException e) {
             throw RequestRefusedException.badRequest("The connector may not read " + e.unauthorizedTopics()
                     + ", which a replay searches for newer records: grant it read, or set "

@@ -5,17 +5,12 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.InternalTopics;
 import dev.millrace.connect.worker.OwnTopics;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -26,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** Decides which topics the letters of a connector may name, and looks them up. Any writer of the queue chooses the names. */
 final class TargetTopics {
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final InternalTopics internal;
     private final Predicate<String> own;
     private final String remedy;
-    private final Map<String, Optional<Config>> configs = new HashMap<>();
+    private final Map<String, Map<String, String>> configs = new HashMap<>();
 
     TargetTopics(ConnectWorker worker, ConnectorQueue queue) {
         Clients.Owner owner = queue.owner();
         boolean sink = owner.type() == ConnectorType.SINK;
-        this.admin = queue.admin();
+        this.cluster = queue.cluster();
         this.internal = worker.settings().internalTopics();
         this.own = sink
                 ? OwnTopics.ofSink(owner.config())
@@ -78,14 +73,10 @@ final class TargetTopics {
     }
 
     private Optional<String> setting(String topic, String name) {
-        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return configs.computeIfAbsent(topic, any -> AdminAnswers.find(
-                                admin.describeConfigs(Set.of(resource)).all(),
-                                "Cannot read the config of topic " + topic,
-                                TopicAuthorizationException.class,
-                                UnknownTopicOrPartitionException.class)
-                        .map(all -> all.get(resource)))
-                .map(config -> config.get(name))
-                .map(ConfigEntry::value);
+        Map<String, String> config = configs.computeIfAbsent(
+                topic,
+                any -> cluster.settings(
+                        topic, TopicAuthorizationException.class, UnknownTopicOrPartitionException.class));
+        return Optional.ofNullable(config.get(name));
     }
 }

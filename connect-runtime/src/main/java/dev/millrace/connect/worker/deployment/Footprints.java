@@ -14,11 +14,9 @@ import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
-import dev.millrace.connect.worker.storage.Futures;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +28,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,8 +54,7 @@ public final class Footprints implements AutoCloseable {
     Footprints(ConnectWorker worker, InventoryStore store) {
         this.worker = worker;
         this.store = store;
-        this.topicIds = Futures.get(worker.worker().admin().listTopics().listings(), "list topics").stream()
-                .collect(Collectors.toMap(TopicListing::name, topic -> String.valueOf(topic.topicId())));
+        this.topicIds = worker.worker().cluster().topicIds();
     }
 
     public Inventory inventory() {
@@ -127,9 +123,7 @@ public final class Footprints implements AutoCloseable {
                         .equals(former.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return replaced.isEmpty()
-                ? replaced
-                : new DeclaredTopics(worker.worker().admin()).withRecords(replaced::contains);
+        return replaced.isEmpty() ? replaced : worker.worker().cluster().withRecords(replaced::contains);
     }
 
     /** Stores the footprints that a rollout is about to leave. The first connector's has the created topics. */

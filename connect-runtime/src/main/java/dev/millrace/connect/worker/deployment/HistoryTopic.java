@@ -2,20 +2,13 @@ package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
-import dev.millrace.connect.worker.WorkerConfig;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.StorageTopics;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -30,28 +23,23 @@ final class HistoryTopic implements AutoCloseable {
     private final String name;
     private final Map<String, byte[]> values = new HashMap<>();
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
-    private @Nullable Consumer<byte[], byte[]> consumer;
+    private final BoundedReader reader;
     private boolean ensured;
 
     HistoryTopic(ConnectWorker worker) {
         this.worker = worker;
         this.name = worker.settings().historyTopic();
+        this.reader = worker.worker().clients().storageReader();
     }
 
     /** Returns the newest committed value of each key. A further call reads only the new records. */
     Map<String, byte[]> read() {
-        Consumer<byte[], byte[]> reader = consumer();
         try {
-            List<TopicPartition> partitions = partitions(reader);
-            reader.assign(partitions);
-            // A scan may fetch records that it leaves out.
-            reader.seekToBeginning(partitions);
-            nextOffsets.forEach(reader::seek);
-            TopicScan.read(reader, partitions, record -> {
-                values.compute(new String(record.key(), StandardCharsets.UTF_8), (key, old) -> record.value());
-                nextOffsets.put(new TopicPartition(name, record.partition()), record.offset() + 1);
-                return true;
-            });
+            reader.follow(
+                    partitions(),
+                    nextOffsets,
+                    record -> values.compute(
+                            new String(record.key(), StandardCharsets.UTF_8), (key, old) -> record.value()));
             return values;
         } catch (TimeoutException e) {
             throw new RequestRefusedException(503, "Topic " + name + " can't be read in time: check the brokers");
@@ -59,26 +47,15 @@ final class HistoryTopic implements AutoCloseable {
     }
 
     /** The broker that answers may not know yet of a topic that was just created. */
-    private List<TopicPartition> partitions(Consumer<byte[], byte[]> reader) {
-        List<TopicPartition> found = TopicScan.partitions(reader, name);
+    private List<TopicPartition> partitions() {
+        List<TopicPartition> found = reader.partitions(name);
         return found.isEmpty() && ensured ? List.of(new TopicPartition(name, 0)) : found;
-    }
-
-    private Consumer<byte[], byte[]> consumer() {
-        if (consumer == null) {
-            Map<String, Object> settings = worker.settings().storageClientSettings(ConsumerConfig.configNames());
-            settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_COMMITTED.toString());
-            consumer = RecordClients.reader(settings);
-        }
-        return consumer;
     }
 
     void ensure() {
         if (!ensured) {
-            WorkerConfig.StorageTopic configs = worker.settings().configTopic();
             new StorageTopics(worker.worker().storageAdmin())
-                    .ensure(List.of(
-                            new StorageTopics.Wanted(name, 1, configs.replicationFactor(), configs.settings())));
+                    .ensure(worker.settings().configTopic().as(name, 1));
             ensured = true;
         }
     }
@@ -90,8 +67,6 @@ final class HistoryTopic implements AutoCloseable {
 
     @Override
     public void close() {
-        if (consumer != null) {
-            consumer.close(CloseOptions.timeout(Duration.ZERO));
-        }
+        reader.close();
     }
 }

@@ -9,10 +9,8 @@ import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.SourceReload;
-import dev.millrace.connect.worker.client.AdminTopicIds;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.client.TopicKindClient;
-import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 
@@ -36,7 +33,7 @@ final class Repairs implements Repair.Finder {
     private final ConnectWorker worker;
     private final ApplyRequest request;
     private final TopicKindClient kinds;
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Map<String, ApplyRequest.Topic> declared = new HashMap<>();
 
     /** @param request with its claims */
@@ -44,7 +41,7 @@ final class Repairs implements Repair.Finder {
         this.worker = worker;
         this.request = request;
         this.kinds = kinds;
-        this.admin = worker.worker().admin();
+        this.cluster = worker.worker().cluster();
         request.topics().forEach(topic -> declared.put(topic.name(), topic));
     }
 
@@ -59,7 +56,7 @@ final class Repairs implements Repair.Finder {
         if (writers.isEmpty() && declared.isEmpty()) {
             return List.of();
         }
-        Set<String> existing = new TreeSet<>(Futures.get(admin.listTopics().names(), "list topics"));
+        Set<String> existing = new TreeSet<>(cluster.topics());
         existing.removeIf(topic ->
                 !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
         Map<String, TopicKindClient.Settings> settings = kinds.settings(
@@ -123,7 +120,7 @@ final class Repairs implements Repair.Finder {
                         && TopicKind.isOpenIn(settings.get(topic).own()))
                 .collect(Collectors.toSet());
         if (!withDefaults.isEmpty()) {
-            established.removeAll(new DeclaredTopics(admin).neverWritten(withDefaults));
+            established.removeAll(cluster.neverWritten(withDefaults));
         }
         established.removeAll(replaced(source.connector(), established));
         Map<String, String> config = Objects.requireNonNull(source.after()).config();
@@ -154,7 +151,7 @@ final class Repairs implements Repair.Finder {
         written.entrySet()
                 .removeIf(topic ->
                         !topics.contains(topic.getKey()) || topic.getValue().equals(Uuid.ZERO_UUID));
-        Map<String, Uuid> present = new AdminTopicIds(() -> admin).idsOf(written.keySet());
+        Map<String, Uuid> present = cluster.idsOf(written.keySet());
         present.entrySet().removeAll(written.entrySet());
         return present.keySet();
     }

@@ -44,7 +44,7 @@ final class WorkerCluster implements ConnectCluster {
         this.worker = worker;
         this.store = store;
         this.clock = clock;
-        this.topics = new DeclaredTopics(worker.worker().admin());
+        this.topics = new DeclaredTopics(worker.worker().cluster());
     }
 
     @Override
@@ -74,7 +74,7 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public SortedSet<String> topicsWithRecords(Predicate<String> selected) {
-        return topics.withRecords(selected);
+        return worker.worker().cluster().withRecords(selected);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.millrace.connect.worker.preview;
 
 import dev.millrace.connect.task.RecordPosition;
+import dev.millrace.connect.worker.OwnTopics;
 import dev.millrace.connect.worker.WorkerConfig;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,13 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /** Reads committed records of a sink's topics, outside its consumer group. */
@@ -33,15 +30,21 @@ final class SinkSample {
             Duration timeout) {
         Map<String, Object> settings = settings(worker, config);
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
-        try (var reader = RecordClients.reader(settings)) {
-            List<TopicPartition> partitions = partitions(reader.listTopics(timeout), config);
+        try (var reader = BoundedReader.of(settings)) {
+            List<TopicPartition> partitions = reader.partitions(OwnTopics.ofSink(config), timeout);
+            if (partitions.isEmpty()) {
+                throw new ConnectException("no topic matches '"
+                        + config.getOrDefault(ConnectorDefinition.TOPICS, "").trim()
+                        + config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "")
+                                .trim() + "': check topics or topics.regex");
+            }
             for (TopicPartition partition : partitions) {
                 if (hasSecrets.test(partition.topic())) {
                     throw new ConnectException(
                             "topic " + partition.topic() + " holds secrets: leave it out of topics and topics.regex");
                 }
             }
-            TopicScan.read(reader, partitions, record -> {
+            reader.read(partitions, Map.of(), record -> {
                 records.add(record);
                 return records.size() < count;
             });
@@ -57,13 +60,12 @@ final class SinkSample {
     /** Returns the record at a position. A message may quote any text, so a topic that the sink does not read has none. */
     static Optional<ConsumerRecord<byte[], byte[]>> at(
             WorkerConfig worker, Map<String, String> config, RecordPosition position, Duration timeout) {
-        if (!subscription(config).test(position.partition().topic())) {
+        if (!OwnTopics.ofSink(config).test(position.partition().topic())) {
             return Optional.empty();
         }
-        try (var reader = RecordClients.reader(settings(worker, config))) {
-            reader.assign(List.of(position.partition()));
-            reader.seek(position.partition(), position.offset());
-            return reader.poll(timeout).records(position.partition()).stream()
+        try (var reader = BoundedReader.of(settings(worker, config))) {
+            var polled = reader.poll(Map.of(position.partition(), position.offset()), timeout);
+            return polled.records(position.partition()).stream()
                     .findFirst()
                     .filter(record -> record.offset() == position.offset());
         }
@@ -74,30 +76,5 @@ final class SinkSample {
                 worker.consumerSettings(ConnectorDefinition.withPrefix(ConnectorDefinition.CONSUMER_OVERRIDE, config));
         settings.putIfAbsent(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         return settings;
-    }
-
-    private static List<TopicPartition> partitions(
-            Map<String, List<PartitionInfo>> topics, Map<String, String> config) {
-        Predicate<String> isRead = subscription(config);
-        List<TopicPartition> partitions = topics.values().stream()
-                .flatMap(List::stream)
-                .filter(partition -> isRead.test(partition.topic()))
-                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
-                .toList();
-        if (partitions.isEmpty()) {
-            throw new ConnectException("no topic matches '"
-                    + config.getOrDefault(ConnectorDefinition.TOPICS, "").trim()
-                    + config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim()
-                    + "': check topics or topics.regex");
-        }
-        return partitions;
-    }
-
-    private static Predicate<String> subscription(Map<String, String> config) {
-        List<String> names = ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS));
-        Pattern pattern = Pattern.compile(
-                config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "").trim());
-        return topic -> names.contains(topic)
-                || (!Topic.isInternal(topic) && pattern.matcher(topic).matches());
     }
 }

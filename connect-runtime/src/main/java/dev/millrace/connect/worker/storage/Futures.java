@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 
 /** Waits for the answers of Kafka's clients. */
 public final class Futures {
@@ -26,7 +27,7 @@ public final class Futures {
      * Waits for at most {@link StorageLog#TIMEOUT}.
      *
      * @param action completes the sentence "Could not …"
-     * @throws ConnectException with the client's error as its cause
+     * @throws ConnectException with the client's error as its cause; a {@link RetriableException} if the brokers are unavailable
      */
     public static <T> T get(Future<T> future, String action) {
         return get(future, action, StorageLog.TIMEOUT);
@@ -58,9 +59,12 @@ public final class Futures {
             return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new ConnectException("Could not " + action + ": " + cause.getMessage(), cause);
+            String message = "Could not " + action + ": " + cause.getMessage();
+            throw cause instanceof org.apache.kafka.common.errors.RetriableException
+                    ? new RetriableException(message, cause)
+                    : new ConnectException(message, cause);
         } catch (TimeoutException e) {
-            throw new ConnectException("Could not " + action + ": no answer for " + timeout.toSeconds() + " s", e);
+            throw new RetriableException("Could not " + action + ": no answer for " + timeout.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Could not " + action + ": interrupted", e);

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -143,15 +142,10 @@ public final class StorageLog implements AutoCloseable {
         if (admin == null || closing.getCount() == 0) {
             return readTo(topic, Map.of());
         }
-        Map<TopicPartition, OffsetSpec> latest = partitionsOf(topic).stream()
-                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
-        return admin.listOffsets(latest, new ListOffsetsOptions(isolation))
-                .all()
+        return new ClusterAdmin(admin)
+                .offsets(partitionsOf(topic), OffsetSpec.latest(), isolation)
                 .toCompletionStage()
-                .thenCompose(found -> readTo(
-                        topic,
-                        found.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, end -> end.getValue()
-                                .offset()))))
+                .thenCompose(ends -> readTo(topic, ends))
                 .toCompletableFuture();
     }
 

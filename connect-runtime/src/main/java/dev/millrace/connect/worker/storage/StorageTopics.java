@@ -4,17 +4,14 @@ import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -30,7 +27,7 @@ public final class StorageTopics {
     private static final Logger LOG = LoggerFactory.getLogger(StorageTopics.class);
     private static final short COPIES_MAX = 3;
 
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final @Nullable String group;
 
     public StorageTopics(Admin admin) {
@@ -39,59 +36,42 @@ public final class StorageTopics {
 
     /** @param group the workers' group, if they have yet to join it */
     public StorageTopics(Admin admin, @Nullable String group) {
-        this.admin = admin;
+        this.cluster = new ClusterAdmin(admin);
         this.group = group;
     }
 
     /**
-     * A required topic.
+     * Creates a topic if it is missing, and returns the number of its partitions.
      *
-     * @param copies null for 3 or the number of brokers, whichever is less
+     * @throws ConnectException when it can't be created or is not compacted
      */
-    public record Wanted(
-            String name, int partitions, @Nullable Short copies, Map<String, String> settings) {}
-
-    /**
-     * Creates the missing topics.
-     *
-     * @return the number of partitions of each topic
-     * @throws ConnectException when a topic can't be created or is not compacted
-     */
-    public Map<String, Integer> ensure(List<Wanted> wanted) {
-        Map<String, Integer> partitions = new HashMap<>();
-        for (Wanted topic : wanted) {
-            TopicDescription present = describe(topic.name());
-            if (present == null) {
-                partitions.put(topic.name(), create(topic));
-            } else {
-                requireCompaction(topic.name());
-                partitions.put(topic.name(), present.partitions().size());
-            }
+    public int ensure(StorageTopic topic) {
+        TopicDescription present = describe(topic.name());
+        if (present == null) {
+            return create(topic);
         }
-        return partitions;
+        requireCompaction(topic.name());
+        return present.partitions().size();
     }
 
     private @Nullable TopicDescription describe(String topic) {
         try {
-            return Futures.get(admin.describeTopics(Set.of(topic)).allTopicNames(), "describe topic " + topic)
-                    .get(topic);
+            return cluster.describe(topic, UnknownTopicOrPartitionException.class)
+                    .orElse(null);
         } catch (ConnectException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                return null;
-            }
             throw MissingAclException.explain(
                     e, Login.WORKER, Right.onTopic(AclOperation.READ, topic)); // It includes DESCRIBE.
         }
     }
 
     /** Returns the number of partitions, which is the brokers' default for -1. */
-    private int create(Wanted wanted) {
-        short copies = Optional.ofNullable(wanted.copies()).orElseGet(this::affordableCopies);
+    private int create(StorageTopic wanted) {
+        short copies = Optional.ofNullable(wanted.replicationFactor()).orElseGet(this::affordableCopies);
         Map<String, String> settings = new HashMap<>(wanted.settings());
         settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
         NewTopic topic = new NewTopic(wanted.name(), wanted.partitions(), copies).configs(settings);
         try {
-            CreateTopicsResult created = admin.createTopics(Set.of(topic));
+            CreateTopicsResult created = cluster.client().createTopics(Set.of(topic));
             Futures.get(created.all(), "create topic " + wanted.name());
             int partitions = wanted.partitions() > 0
                     ? wanted.partitions()
@@ -115,7 +95,7 @@ public final class StorageTopics {
         if (group != null) {
             awaitCoordinator(group);
         }
-        return (short) Math.min(COPIES_MAX, Futures.get(Brokers.count(admin), "count the brokers"));
+        return (short) Math.min(COPIES_MAX, cluster.replicasMax());
     }
 
     /**
@@ -123,32 +103,23 @@ public final class StorageTopics {
      * are enough for the replicas of its own topic of offsets.
      */
     private void awaitCoordinator(String group) {
-        try {
-            Futures.get(
-                    admin.listConsumerGroupOffsets(group).all(),
-                    "find the coordinator of group " + group
-                            + ", which needs offsets.topic.replication.factor brokers");
-        } catch (ConnectException e) {
-            if (!(e.getCause() instanceof GroupAuthorizationException)) {
-                throw e;
-            }
-            LOG.debug("Joining the group will report this refusal: error={}", e.getMessage());
-        }
+        // Joining the group will report a refusal.
+        cluster.find(
+                cluster.client().listConsumerGroupOffsets(group).all(),
+                "find the coordinator of group " + group + ", which needs offsets.topic.replication.factor brokers",
+                GroupAuthorizationException.class);
     }
 
     private void requireCompaction(String topic) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Config config;
+        String policy;
         try {
-            config = Futures.get(admin.describeConfigs(Set.of(resource)).all(), "read the settings of topic " + topic)
-                    .get(resource);
+            policy = cluster.settings(topic).getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "");
         } catch (ConnectException e) {
             LOG.warn("Cannot tell whether topic {} is compacted: {}", topic, e.getMessage());
             return;
         }
-        var policy = config == null ? null : config.get(TopicConfig.CLEANUP_POLICY_CONFIG);
-        if (policy != null && policy.value() != null && policy.value().contains(TopicConfig.CLEANUP_POLICY_DELETE)) {
-            throw new ConnectException("Topic " + topic + " has cleanup.policy=" + policy.value()
+        if (policy.contains(TopicConfig.CLEANUP_POLICY_DELETE)) {
+            throw new ConnectException("Topic " + topic + " has cleanup.policy=" + policy
                     + " and would lose the worker's state: set it to compact, or name another topic");
         }
     }

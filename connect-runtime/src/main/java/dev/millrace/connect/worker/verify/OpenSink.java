@@ -8,19 +8,15 @@ import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.VerifiableSink;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.connector.Connector;
@@ -74,9 +70,9 @@ public final class OpenSink implements AutoCloseable {
         return ContextClassLoader.use(loader);
     }
 
-    /** Returns a consumer with the sink's brokers and rights, without its group. */
-    public Consumer<byte[], byte[]> newReader() {
-        return RecordClients.reader(consumerSettings);
+    /** Returns a reader with the sink's brokers and rights, without its group. */
+    public BoundedReader newReader() {
+        return BoundedReader.of(consumerSettings);
     }
 
     /** Returns a topic's record as the sink's task gets it; null if a transformation drops it. */
@@ -126,18 +122,16 @@ public final class OpenSink implements AutoCloseable {
 
     /** See {@link VerifiableSink#endTopics}. */
     public List<String> endTopics(List<String> topics) {
-        Consumer<byte[], byte[]> reader = newReader();
-        try (ContextClassLoader ignored = enter()) {
+        try (BoundedReader reader = newReader();
+                ContextClassLoader ignored = enter()) {
             return connector.endTopics(
                     settings,
                     wantsMore -> topics.forEach(topic -> {
-                        TopicScan.read(reader, TopicScan.partitions(reader, topic), record -> offer(record, wantsMore));
+                        reader.read(topic, record -> offer(record, wantsMore));
                         offer(
                                 new ConsumerRecord<>(topic, 0, 0, null, null),
                                 wantsMore); // Retention may have left no record.
                     }));
-        } finally {
-            reader.close(CloseOptions.timeout(Duration.ZERO));
         }
     }
 

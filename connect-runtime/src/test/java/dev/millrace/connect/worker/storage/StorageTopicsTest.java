@@ -59,7 +59,7 @@ class StorageTopicsTest {
     }
 
     private static void assertTwoReplicas(Admin admin, String topic) {
-        new StorageTopics(admin, "workers").ensure(List.of(new StorageTopics.Wanted(topic, 1, null, Map.of())));
+        new StorageTopics(admin, "workers").ensure(new StorageTopic(topic, 1, null, Map.of()));
 
         await().untilAsserted(() -> assertThat(admin.describeTopics(List.of(topic))
                         .allTopicNames()

@@ -7,7 +7,7 @@ import dev.millrace.connect.deploy.history.Footprint;
 import dev.millrace.connect.task.ReplayRecords;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.InternalTopics;
-import dev.millrace.connect.worker.client.DeclaredTopics;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public record BrokerCleanup(ConnectWorker worker) {
 
     Ownership.Cluster read(Remains remains) {
         InternalTopics internal = worker.settings().internalTopics();
-        Set<String> topics = new TreeSet<>(Futures.get(admin().listTopics().names(), "list topics"));
+        Set<String> topics = new TreeSet<>(worker.worker().cluster().topics());
         topics.removeIf(topic -> internal.contains(topic) && !ReplayRecords.isTopic(topic));
         // The list leaves out the topics that the login may not see.
         admin().describeTopics(remains.all(Footprint::written).stream()
@@ -51,7 +51,7 @@ public record BrokerCleanup(ConnectWorker worker) {
         return new Ownership.Cluster(
                 topics,
                 groups(),
-                new DeclaredTopics(admin()).neverWritten(remains.all(Footprint::declared)),
+                worker.worker().cluster().neverWritten(remains.all(Footprint::declared)),
                 worker.settings().groupId());
     }
 
@@ -111,15 +111,12 @@ public record BrokerCleanup(ConnectWorker worker) {
     }
 
     /** Returns nothing for a topic or group that is gone. */
-    private static <T> Optional<T> get(Future<T> answer, Right needed) {
+    private <T> Optional<T> get(Future<T> answer, Right needed) {
+        String action = needed.operationWord() + " " + needed.typeWord() + " " + needed.name();
         try {
-            return Optional.ofNullable(
-                    Futures.get(answer, needed.operationWord() + " " + needed.typeWord() + " " + needed.name()));
+            return new ClusterAdmin(admin())
+                    .find(answer, action, UnknownTopicOrPartitionException.class, GroupIdNotFoundException.class);
         } catch (ConnectException e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException
-                    || e.getCause() instanceof GroupIdNotFoundException) {
-                return Optional.empty();
-            }
             throw MissingAclException.explain(e, Login.WORKER, needed);
         }
     }

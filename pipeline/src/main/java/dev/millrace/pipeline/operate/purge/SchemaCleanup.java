@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.schemas.client.RegistryRequests;
 import java.util.Collection;
@@ -94,8 +93,7 @@ public final class SchemaCleanup {
         Map<String, Map<String, String>> byUrl = new TreeMap<>();
         // A request would start a server's unused registry, which then creates its topic.
         if (hasSetting(".*(converter|format|serde)=.*avro.*")
-                || Futures.get(worker.worker().admin().listTopics().names(), "list topics")
-                        .contains("_schemas")) {
+                || worker.worker().cluster().topics().contains("_schemas")) {
             byUrl.put(worker.settings().schemaRegistryUrl(), worker.settings().schemaRegistrySettings());
         }
         for (Map<String, String> config : configs) {

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.operate.reload;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.verify.OpenSource;
 import dev.millrace.pipeline.Hints;
@@ -110,8 +109,7 @@ public final class Reload implements Operation {
 
     private static SourceReset ofMirror(
             ConnectWorker worker, DeployedPipeline pipeline, SourceTables mirror, Set<String> topics) {
-        Set<String> emptied =
-                new TreeSet<>(new DeclaredTopics(worker.worker().admin()).withoutBeginning(topics::contains));
+        Set<String> emptied = new TreeSet<>(worker.worker().cluster().withoutBeginning(topics::contains));
         Outline outline = pipeline.deployment() == null
                 ? Outline.EMPTY
                 : Outline.of(pipeline.deployment().annotations());

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ final class CatchUp {
         }
         context.onCancel(Cancellation.atOnce(GOES_ON));
         RunningWorker worker = context.worker().worker();
-        try (Consumer<byte[], byte[]> probe = worker.committedReader()) {
+        try (var probe = worker.committedReader()) {
             var catchUp = new CatchUp(context, suspension, new Backlog(worker.admin(), probe));
             for (SourceReset source : extent.sources()) {
                 String name = source.source().connector();

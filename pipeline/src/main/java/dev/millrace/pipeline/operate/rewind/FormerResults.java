@@ -4,7 +4,6 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.FormerConnector;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
@@ -65,7 +64,7 @@ public final class FormerResults {
             }
         }
         mirrors.forEach(mirror -> worker.tableCheck().describe(mirror).forEach(table -> written.add(table.topic())));
-        Set<String> filled = new DeclaredTopics(worker.worker().admin()).withRecords(written::contains);
+        Set<String> filled = worker.worker().cluster().withRecords(written::contains);
         for (String name : worker.connectors()) {
             Map<String, String> former = worker.config(name);
             Map<String, String> next = sinks.get(name);

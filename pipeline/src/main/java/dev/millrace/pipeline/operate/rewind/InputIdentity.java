@@ -2,7 +2,6 @@ package dev.millrace.pipeline.operate.rewind;
 
 import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.sql.SqlJob;
 import java.util.List;
@@ -38,10 +37,7 @@ record InputIdentity(Set<String> topicIds, int checksum) {
             SqlJob.TEXT_SETTING);
 
     static InputIdentity of(RunningWorker worker, DeployedPart sink, List<DeployedPart> upstream) {
-        Set<String> topicIds =
-                AdminAnswers.get(worker.admin().listTopics().listings(), "Cannot list the topics").stream()
-                        .map(topic -> topic.topicId().toString())
-                        .collect(Collectors.toSet());
+        Set<String> topicIds = Set.copyOf(worker.cluster().topicIds().values());
         String selection = Stream.concat(
                         settings(worker, sink, TRANSFORMS),
                         upstream.stream().flatMap(part -> settings(worker, part, SELECTION)))

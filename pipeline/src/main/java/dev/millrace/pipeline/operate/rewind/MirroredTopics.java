@@ -1,7 +1,6 @@
 package dev.millrace.pipeline.operate.rewind;
 
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.DeclaredTopics;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.DeployedPipeline;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 record MirroredTopics(DeployedPipeline pipeline, Set<String> incomplete) {
 
     static MirroredTopics of(ConnectWorker worker, DeployedPipeline pipeline) {
-        var topics = new DeclaredTopics(worker.worker().admin());
+        var topics = worker.worker().cluster();
         Predicate<String> isRead = topic -> pipeline.all().stream().anyMatch(part -> part.reads(topic));
         Set<?> restricted = pipeline.all().stream()
                 .filter(part -> Mirror.isEnabled(part.config()))

@@ -3,15 +3,13 @@ package dev.millrace.pipeline.operate.rewind;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.AdminAnswers;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,10 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
@@ -52,7 +47,7 @@ public final class OldRows implements AutoCloseable {
     private final String name;
     private final OpenSink sink;
     private final SinkTarget target;
-    private final Consumer<byte[], byte[]> reader;
+    private final BoundedReader reader;
     private final ContextClassLoader loader;
     private final Set<String> warnings;
 
@@ -97,7 +92,7 @@ public final class OldRows implements AutoCloseable {
         if (row != null) {
             mayGo(row);
         }
-        if (hasLostRecords(topic)) {
+        if (reader.hasLostRecords(topic)) {
             String cause = "topic " + topic + " has lost its first records, so ";
             if (sample == null) {
                 warnings.add(cause + "their rows stay in the target of " + name + ", and double unless they have keys");
@@ -121,11 +116,6 @@ public final class OldRows implements AutoCloseable {
         }
     }
 
-    private boolean hasLostRecords(String topic) {
-        return reader.beginningOffsets(TopicScan.partitions(reader, topic)).values().stream()
-                .anyMatch(start -> start > 0);
-    }
-
     private @Nullable TargetRow anyRow(String table) {
         var found = new AtomicReference<TargetRow>();
         target.read(table, found::set);
@@ -142,7 +132,7 @@ public final class OldRows implements AutoCloseable {
     private @Nullable SinkRecord sample(String topic) {
         List<SinkRecord> found = new ArrayList<>();
         int[] seen = {0};
-        TopicScan.read(reader, rewound(TopicScan.partitions(reader, topic)), record -> {
+        reader.read(topic, record -> {
             Optional.ofNullable(delivered(record))
                     .filter(each -> each.value() != null || TableDescription.isAllOf(each))
                     .ifPresent(found::add);
@@ -151,29 +141,17 @@ public final class OldRows implements AutoCloseable {
         return found.isEmpty() ? delivered(new ConsumerRecord<>(topic, 0, 0, null, null)) : found.get(0);
     }
 
-    private List<TopicPartition> rewound(List<TopicPartition> partitions) {
-        reader.assign(partitions);
-        reader.seekToBeginning(partitions);
-        return partitions;
-    }
-
     /** Removes the rows of {@linkplain #check checked} topics. The sink's tasks are stopped. */
     void remove(Collection<String> topics, Progress progress) throws InterruptedException {
         Map<String, String> config = worker.config(name);
-        Map<TopicPartition, OffsetAndMetadata> committed = AdminAnswers.get(
-                worker.worker()
-                        .admin()
-                        .listConsumerGroupOffsets(Clients.sinkGroup(name, config))
-                        .partitionsToOffsetAndMetadata(),
-                "Cannot read the offsets of " + name);
+        Map<TopicPartition, Long> committed = worker.worker().cluster().committed(Clients.sinkGroup(name, config));
         for (String topic : topics) {
             SinkRecord sample = target.ownsTables() ? sample(topic) : null;
             if (sample != null) {
                 tables.put(target.table(sample), true);
             }
-            for (TopicPartition partition : TopicScan.partitions(reader, topic)) {
-                OffsetAndMetadata read = committed.get(partition);
-                remove(partition, read == null ? 0 : read.offset(), progress);
+            for (TopicPartition partition : reader.partitions(topic)) {
+                remove(partition, committed.getOrDefault(partition, 0L), progress);
             }
             finish();
         }
@@ -189,15 +167,14 @@ public final class OldRows implements AutoCloseable {
     }
 
     private void remove(TopicPartition partition, long unreadFrom, Progress progress) throws InterruptedException {
-        List<TopicPartition> one = rewound(List.of(partition));
-        long end = Objects.requireNonNull(reader.endOffsets(one).get(partition));
-        for (long next = reader.position(partition); next < end; ) {
+        List<TopicPartition> one = List.of(partition);
+        long end = Objects.requireNonNull(reader.ends(one).get(partition));
+        for (long next = reader.starts(one).getOrDefault(partition, 0L); next < end; ) {
             progress.show(
                     "removing the old rows of " + partition.topic() + " from " + name + ": " + 100 * next / end + "%");
             long[] stop = {end};
             int[] seen = {0};
-            reader.seek(partition, next);
-            TopicScan.read(reader, one, record -> {
+            reader.read(partition, next, record -> {
                 if (seen[0]++ == RECORDS_PER_LINE) {
                     stop[0] = record.offset();
                     return false;
@@ -294,7 +271,7 @@ public final class OldRows implements AutoCloseable {
         try (loader;
                 sink;
                 TargetRepair ignored = repair) {
-            reader.close(CloseOptions.timeout(Duration.ZERO));
+            reader.close();
         }
     }
 }

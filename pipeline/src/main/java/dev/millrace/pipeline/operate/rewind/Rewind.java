@@ -7,11 +7,9 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.FormerConnector;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.AdminAnswers;
-import dev.millrace.connect.worker.client.DeclaredTopics;
-import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connect.worker.deadletter.DeadLetterRequests;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
@@ -111,7 +109,8 @@ public final class Rewind {
 
     /** @throws PipelineException when one of these inputs of the jobs has lost its beginning, and is not filled again */
     public void requireWhole(Collection<String> inputs) {
-        Set<String> cut = new DeclaredTopics(worker.worker().admin())
+        Set<String> cut = worker.worker()
+                .cluster()
                 .withoutBeginning(
                         topic -> inputs.contains(topic) && !extent.topics().contains(topic));
         if (!cut.isEmpty()) {
@@ -132,7 +131,8 @@ public final class Rewind {
 
     /** @throws PipelineException when the next code names a further topic with records, which the user has not agreed to empty */
     public void requireOwn(Collection<String> nextOutputs) {
-        Set<String> taken = new DeclaredTopics(worker.worker().admin())
+        Set<String> taken = worker.worker()
+                .cluster()
                 .withRecords(topic -> nextOutputs.contains(topic)
                         && extent.pipeline().parts().stream()
                                 .noneMatch(part -> part.type() == ConnectorType.JOB && part.writes(topic)));
@@ -156,9 +156,7 @@ public final class Rewind {
         extent.jobs().forEach(job -> inputs.addAll(job.wiring().inputs()));
         inputs.removeAll(extent.topics());
         if (extent.jobs().stream().allMatch(DeployedPart::hasKnownTopics)
-                && new DeclaredTopics(worker.worker().admin())
-                        .withRecords(inputs::contains)
-                        .isEmpty()) {
+                && worker.worker().cluster().withRecords(inputs::contains).isEmpty()) {
             throw new PipelineException("the records of " + String.join(", ", results)
                     + " would be lost, since no input is left to compute them from: "
                     + (inputs.isEmpty()
@@ -177,11 +175,10 @@ public final class Rewind {
     }
 
     private Set<String> filled(TopicRenewal renewal) {
-        Set<String> topics = new TreeSet<>(
-                AdminAnswers.get(worker.worker().admin().listTopics().names(), "Cannot list the topics"));
+        Set<String> topics = new TreeSet<>(worker.worker().cluster().topics());
         topics.retainAll(extent.topics());
         topics.removeAll(renewal.begun());
-        topics.removeAll(new DeclaredTopics(worker.worker().admin()).neverWritten(topics));
+        topics.removeAll(worker.worker().cluster().neverWritten(topics));
         return topics;
     }
 
@@ -260,12 +257,12 @@ public final class Rewind {
         Admin admin = worker.worker().admin();
         brokers.deleteGroup(id);
         context.progress("clearing the state of " + job.connector());
-        Set<String> existing = AdminAnswers.get(admin.listTopics().names(), "Cannot list the topics");
+        Set<String> existing = worker.worker().cluster().topics();
         brokers.deleteTopics(extent.internalTopics(
                 job,
                 existing,
                 existing.contains(id + Footprint.TOPOLOGY) ? recordedTopics(id + Footprint.TOPOLOGY) : Set.of(),
-                AdminAnswers.get(admin.listGroups().all(), "Cannot list the groups").stream()
+                Futures.get(admin.listGroups().all(), "list the groups").stream()
                         .map(GroupListing::groupId)
                         .toList()));
         worker.writable().broadcast(new Broadcast.DropState(id));
@@ -275,11 +272,8 @@ public final class Rewind {
     private Set<String> recordedTopics(String topologies) {
         Set<String> topics = new TreeSet<>(Set.of(topologies));
         try (var reader = worker.worker().committedReader()) {
-            TopicScan.read(reader, TopicScan.partitions(reader, topologies), record -> {
-                TopicRole.decode(new String(record.value(), StandardCharsets.UTF_8))
-                        .forEach(role -> topics.add(role.topic()));
-                return true;
-            });
+            reader.forEach(topologies, record -> TopicRole.decode(new String(record.value(), StandardCharsets.UTF_8))
+                    .forEach(role -> topics.add(role.topic())));
         }
         return topics;
     }

@@ -7,7 +7,6 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.client.TopicScan;
 import dev.millrace.connect.worker.verify.OpenSink;
 import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.deployed.DeployedPart;
@@ -152,7 +151,7 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
         Set<String> tables = new HashSet<>();
         var hasBadRecord = new AtomicBoolean();
         try (var reader = sink.newReader()) {
-            TopicScan.read(reader, TopicScan.partitions(reader, rows.topic()), record -> {
+            reader.forEach(rows.topic(), record -> {
                 try {
                     Optional.ofNullable(sink.delivered(record))
                             .map(sink.target()::expect)
@@ -163,7 +162,6 @@ record Sweep(OperationContext context, String connector, Consumer<String> out) {
                 } catch (DataException e) {
                     hasBadRecord.set(true); // Its key is unknown, so any former row may be its last good version.
                 }
-                return true;
             });
         }
         if (hasBadRecord.get()) {

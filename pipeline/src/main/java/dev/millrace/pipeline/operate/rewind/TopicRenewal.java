@@ -2,8 +2,8 @@ package dev.millrace.pipeline.operate.rewind;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.connect.worker.client.TopicKindClient;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
@@ -34,13 +33,13 @@ final class TopicRenewal {
 
     private final OperationContext context;
     private final Suspension suspension;
-    private final Admin admin;
+    private final ClusterAdmin cluster;
     private final Map<String, Form> forms = new TreeMap<>();
 
     TopicRenewal(OperationContext context, Suspension suspension) {
         this.context = context;
         this.suspension = suspension;
-        this.admin = context.worker().worker().admin();
+        this.cluster = context.worker().worker().cluster();
         for (String connector : suspension.connectors()) {
             try {
                 for (Noted noted :
@@ -83,7 +82,7 @@ final class TopicRenewal {
             var settings = kinds.settings(topics, (topic, failure) -> {
                 throw failure;
             });
-            AdminAnswers.get(admin.describeTopics(topics).allTopicNames(), "Cannot describe the topics")
+            cluster.describe(topics)
                     .forEach((topic, found) -> forms.put(
                             topic,
                             new Form(
@@ -98,10 +97,8 @@ final class TopicRenewal {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             new BrokerCleanup(context.worker()).deleteTopics(Set.of(topic.name()));
             context.progress("emptying topic " + topic.name());
-            if (AdminAnswers.find(
-                            admin.createTopics(List.of(topic)).all().thenApply(created -> true),
-                            "Cannot create topic " + topic.name(),
-                            TopicExistsException.class)
+            var answer = cluster.client().createTopics(List.of(topic)).all().thenApply(created -> true);
+            if (cluster.find(answer, "create topic " + topic.name(), TopicExistsException.class)
                     .isPresent()) {
                 return;
             }

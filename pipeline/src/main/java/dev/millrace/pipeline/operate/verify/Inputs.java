@@ -163,7 +163,7 @@ final class Inputs {
             return true;
         });
         bad.values().forEach(cause -> sink.findings.onBadRow(topic, cause));
-        if (!histories.isEmpty() && sink.topics().isCompacted(topic, worker.admin())) {
+        if (!histories.isEmpty() && worker.cluster().mayBeCompacted(topic)) {
             histories.forEach(table -> sink.partial.put(table, "topic " + topic + " is compacted"));
         }
         return isWhole;

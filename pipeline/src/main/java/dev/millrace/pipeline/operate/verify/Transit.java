@@ -8,7 +8,6 @@ import dev.millrace.connect.plan.Suspended;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.connect.worker.client.AdminAnswers;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.Mirror;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +86,7 @@ final class Transit {
 
     /** Waits until a sink has written all records before the mark of its topics. */
     void awaitSink(SinkCheck sink) throws InterruptedException {
-        Map<TopicPartition, OffsetAndMetadata> last = Map.of();
+        Map<TopicPartition, Long> last = Map.of();
         long askAtMs = 0;
         for (long movedMs = nowMs();
                 !sink.findings.hasFailed();
@@ -112,11 +110,8 @@ final class Transit {
         }
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> committed(DeployedPart reader) {
-        String group = Objects.requireNonNull(reader.group());
-        return AdminAnswers.get(
-                worker.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata(),
-                "Cannot read the offsets of group " + group);
+    private Map<TopicPartition, Long> committed(DeployedPart reader) {
+        return worker.cluster().committed(Objects.requireNonNull(reader.group()));
     }
 
     /** Returns why a job's result lacks input that is not on its way; null if it lacks none. */

@@ -5,7 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.WorkerConfig;
-import dev.millrace.connect.worker.client.AdminAnswers;
+import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.OperationRequest.Action;
@@ -165,14 +166,10 @@ public final class RunData implements AutoCloseable {
         }
         Cluster.requireReachable(cluster);
         try (Admin admin = Admin.create(cluster.config(Map.of()))) {
-            if (!topics(admin).contains(configTopic)) {
+            if (!new ClusterAdmin(admin).topics().contains(configTopic)) {
                 throw noData();
             }
         }
-    }
-
-    private static Set<String> topics(Admin admin) {
-        return AdminAnswers.get(admin.listTopics().names(), "Cannot list the topics");
     }
 
     /** Ends the purge of the whole pipeline: closes the server, and deletes its files and topics. Returns a line for the report. */
@@ -203,14 +200,14 @@ public final class RunData implements AutoCloseable {
     /** Runs with {@code --only} share the topics of offsets and statuses. */
     private void deleteWorkerTopics(BrokerAccess brokers) {
         try (Admin admin = Admin.create(brokers.config(Map.of()))) {
-            Set<String> topics = topics(admin);
+            Set<String> topics = new ClusterAdmin(admin).topics();
             if (topics.stream().noneMatch(topic -> isOfOtherRun(topic, Pattern.quote(RunServerConfig.group(part))))) {
-                AdminAnswers.get(
+                Futures.get(
                         admin.deleteTopics(workerTopics.stream()
                                         .filter(topics::contains)
                                         .toList())
                                 .all(),
-                        "Cannot delete the topics " + workerTopics);
+                        "delete the topics " + workerTopics);
             }
         }
     }

@@ -6,8 +6,7 @@ import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.plan.StartAfter;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.DeclaredTopics;
-import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
@@ -42,7 +41,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The time of a run in which its server is up: the rollout, and the watch. Not thread-safe. */
@@ -114,7 +112,9 @@ final class RunSession {
     /** A mirror deletes only the rows that its topics have. */
     private void warnOfTrimmedRows(String mirror) {
         List<Topics> written = ShortForm.topicsOf(part.configs().getOrDefault(mirror, Map.of()));
-        if (!new DeclaredTopics(server.connectWorker().worker().admin())
+        if (!server.connectWorker()
+                .worker()
+                .cluster()
                 .withoutBeginning(topic -> written.stream().anyMatch(own -> own.includes(topic)))
                 .isEmpty()) {
             console.line(
@@ -225,8 +225,7 @@ final class RunSession {
         try (Admin admin = admin(brokers);
                 Expiry ignored = Expiry.start(worker, graph);
                 var sweeper = new Sweeper(worker, console::line);
-                Consumer<byte[], byte[]> reader =
-                        RecordClients.reader(brokers.config(Map.of("isolation.level", "read_committed")))) {
+                var reader = BoundedReader.committed(brokers.config(Map.of()))) {
             var backlog = new Backlog(admin, reader);
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
             var watch = new RunWatch(

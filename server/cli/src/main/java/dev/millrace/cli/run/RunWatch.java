@@ -121,7 +121,7 @@ final class RunWatch {
     }
 
     /** A run without an end has no last check that would find a misspelt topic. */
-    private void warnOfMissingTopics(Progress progress) throws InterruptedException {
+    private void warnOfMissingTopics(Progress progress) {
         try {
             new Audit(progress)
                     .missingTopics(backlog.topics()).stream()

@@ -10,8 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
@@ -150,14 +149,10 @@ class PurgeTest {
     }
 
     private static void awaitValues(String topic, String... expected) {
-        try (var reader = RecordClients.reader(Map.of("bootstrap.servers", first.bootstrapServers()))) {
+        try (var reader = BoundedReader.of(Map.of("bootstrap.servers", first.bootstrapServers()))) {
             await().pollInSameThread().untilAsserted(() -> {
                 List<String> values = new ArrayList<>();
-                reader.unsubscribe();
-                TopicScan.read(
-                        reader,
-                        TopicScan.partitions(reader, topic),
-                        record -> values.add(new String(record.value(), UTF_8)));
+                reader.read(topic, record -> values.add(new String(record.value(), UTF_8)));
                 assertThat(values).containsExactlyInAnyOrder(expected);
             });
         }

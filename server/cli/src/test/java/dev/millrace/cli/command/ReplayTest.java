@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.millrace.cli.main.Millrace;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.io.PrintWriter;
@@ -149,9 +149,8 @@ class ReplayTest {
 
     private static List<String> read(String topic) {
         List<String> records = new ArrayList<>();
-        try (var tail = new TopicTail(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            tail.add(topic, 0);
-            tail.read(record -> records.add(text(record.key()) + "=" + text(record.value())));
+        try (var reader = BoundedReader.of(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            reader.forEach(topic, record -> records.add(text(record.key()) + "=" + text(record.value())));
         }
         return records;
     }

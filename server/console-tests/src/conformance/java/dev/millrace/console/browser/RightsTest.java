@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Right;
 import dev.millrace.connect.task.ReplayRecords;
-import dev.millrace.connect.worker.client.TopicTail;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.server.config.ServerConfig;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -379,12 +379,12 @@ class RightsTest {
         names.removeIf(name -> !TOPICS.contains(name) && !name.equals(ReplayRecords.topic("connect-cluster", SINK)));
         for (String topic : names) {
             List<String> records = new ArrayList<>();
-            try (var tail = new TopicTail(root.clientSettings())) {
-                tail.add(topic, 0);
-                tail.read(record -> records.add(record.value() == null ? "" : new String(record.value(), UTF_8)));
+            try (var reader = BoundedReader.of(root.clientSettings())) {
+                reader.forEach(
+                        topic, record -> records.add(record.value() == null ? "" : new String(record.value(), UTF_8)));
                 if (topic.equals(FOREIGN) || topic.equals(READ_BY_SINKS)) {
                     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-                    facts.add(records + " " + tail.positions() + " "
+                    facts.add(records + " " + reader.ends(reader.partitions(topic)) + " "
                             + root.admin()
                                     .describeConfigs(List.of(resource))
                                     .all()

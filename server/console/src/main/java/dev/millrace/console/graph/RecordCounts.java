@@ -2,8 +2,7 @@ package dev.millrace.console.graph;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.connect.worker.client.RecordClients;
-import dev.millrace.connect.worker.client.TopicScan;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.operations.cluster.Deadline;
@@ -22,8 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
@@ -73,7 +70,6 @@ public final class RecordCounts {
 
     public RecordCounts(SharedCluster cluster, Map<String, Object> consumerSettings, String workerGroup) {
         settings = new HashMap<>(consumerSettings);
-        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         client = cluster.client();
         readable = new ReadableTopics(cluster.client());
         settled = new SettledCounts(cluster, settings, readable, workerGroup);
@@ -130,7 +126,7 @@ public final class RecordCounts {
         if (topics.isEmpty()) {
             return true;
         }
-        try (Consumer<byte[], byte[]> reader = RecordClients.reader(settings)) {
+        try (BoundedReader reader = BoundedReader.committed(settings)) {
             for (String topic : topics) {
                 Wanted next = requireNonNull(wanted.remove(topic));
                 boolean isTable = isCompacted(topic);
@@ -161,10 +157,10 @@ public final class RecordCounts {
         }
     }
 
-    private static long count(Consumer<byte[], byte[]> reader, String topic, long offsets, boolean isTable) {
+    private static long count(BoundedReader reader, String topic, long offsets, boolean isTable) {
         var records = new AtomicLong();
         Map<ByteBuffer, Boolean> hasRow = new HashMap<>();
-        TopicScan.read(reader, TopicScan.partitions(reader, topic), record -> {
+        reader.read(topic, record -> {
             if (isTable && record.key() != null) {
                 hasRow.put(ByteBuffer.wrap(record.key()), record.value() != null);
             }

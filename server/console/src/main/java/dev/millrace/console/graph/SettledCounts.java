@@ -3,7 +3,7 @@ package dev.millrace.console.graph;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.task.ReplayRecords;
-import dev.millrace.connect.worker.client.RecordClients;
+import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.deadletter.SettledLetters;
 import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.operations.cluster.ReadableTopics;
@@ -88,7 +88,7 @@ final class SettledCounts {
     }
 
     private long count(String queue, Set<String> replayTopics) {
-        try (var reader = RecordClients.reader(settings)) {
+        try (var reader = BoundedReader.committed(settings)) {
             return replayTopics.isEmpty()
                     ? 0
                     : SettledLetters.count(reader, cluster.client().describe(queue), replayTopics);
