@@ -3,15 +3,12 @@ package dev.millrace.connect.task;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.rows.connect.TypeNames;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.connector.ConnectRecord;
-import org.apache.kafka.connect.data.Date;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the parts of a record as JSON. Of several headers with one name, the last is shown. */
@@ -84,14 +81,6 @@ final class RecordJson {
         if (schema.type() == Schema.Type.ARRAY) {
             return nodes.arrayNode().add(schema(schema.valueSchema(), depth + 1));
         }
-        return nodes.textNode(
-                switch (String.valueOf(schema.name())) {
-                    case Decimal.LOGICAL_NAME ->
-                        "decimal(" + schema.parameters().get(Decimal.SCALE_FIELD) + ")";
-                    case Timestamp.LOGICAL_NAME -> "timestamp";
-                    case Date.LOGICAL_NAME -> "date";
-                    case Time.LOGICAL_NAME -> "time";
-                    default -> schema.type().getName();
-                });
+        return nodes.textNode(TypeNames.ofConnect(schema));
     }
 }

@@ -176,7 +176,7 @@ public final class SqlTypes {
     }
 
     private static SqlType decimal(Schema schema) {
-        return decimal(parameter(schema, Props.DECLARED_PRECISION), parameter(schema, LogicalType.SCALE));
+        return decimal(ConnectTypes.precision(schema), ConnectTypes.scale(schema));
     }
 
     /** Without a declared precision, the scale is that of the values so far, and a later one may have more digits. */
@@ -184,10 +184,5 @@ public final class SqlTypes {
         return precision <= 0
                 ? SqlType.of(ValueType.DECIMAL)
                 : SqlType.decimal(precision + Math.max(0, -scale), Math.max(0, scale));
-    }
-
-    private static int parameter(Schema schema, String name) {
-        String text = schema.parameters() == null ? "" : schema.parameters().getOrDefault(name, "");
-        return text.matches("-?\\d{1,9}") ? Integer.parseInt(text) : 0;
     }
 }

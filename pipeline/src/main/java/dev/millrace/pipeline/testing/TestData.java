@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -10,13 +12,11 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.connect.data.Date;
@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the schemas and values of test records. All schemas are optional. */
 final class TestData {
 
-    private static final Pattern DECIMAL = Pattern.compile("decimal\\((\\d{1,3})\\)");
+    private static final Pattern SCALAR = Pattern.compile(
+            "string|boolean|int(8|16|32|64)|float(32|64)|bytes|decimal\\(\\d{1,3}\\)|timestamp|date|time");
 
     private TestData() {}
 
@@ -41,7 +42,7 @@ final class TestData {
             return SchemaBuilder.array(schema(node.list().get(0))).optional().build();
         }
         if (!node.isMap()) {
-            return scalarSchema(node).optional().build();
+            return scalarSchema(node);
         }
         if (node.map().keySet().equals(Set.of("*"))) {
             return SchemaBuilder.map(Schema.STRING_SCHEMA, schema(node.required("*")))
@@ -53,25 +54,13 @@ final class TestData {
         return struct.build();
     }
 
-    private static SchemaBuilder scalarSchema(TestNode node) {
-        Matcher decimal = DECIMAL.matcher(node.text());
-        if (decimal.matches()) {
-            return Decimal.builder(Integer.parseInt(decimal.group(1)));
+    private static Schema scalarSchema(TestNode node) {
+        if (!SCALAR.matcher(node.text()).matches()) {
+            throw node.error(
+                    "unknown type '" + node.text()
+                            + "'; there are string, boolean, int8 to int64, float32, float64, bytes, decimal(SCALE), timestamp, date, time");
         }
-        return switch (node.text()) {
-            case "timestamp" -> Timestamp.builder();
-            case "date" -> Date.builder();
-            case "time" -> Time.builder();
-            default ->
-                Arrays.stream(Schema.Type.values())
-                        .filter(type -> type.isPrimitive() && type.getName().equals(node.text()))
-                        .findFirst()
-                        .map(SchemaBuilder::type)
-                        .orElseThrow(
-                                () -> node.error(
-                                        "unknown type '" + node.text()
-                                                + "'; there are string, boolean, int8 to int64, float32, float64, bytes, decimal(SCALE), timestamp, date, time"));
-        };
+        return TypeNames.optional(node.text());
     }
 
     static @Nullable Object value(@Nullable Schema schema, @Nullable TestNode node) {
@@ -130,10 +119,7 @@ final class TestData {
     private static Object scalar(Schema schema, String text) {
         return switch (Objects.requireNonNullElse(schema.name(), schema.type().getName())) {
             case Decimal.LOGICAL_NAME ->
-                new BigDecimal(text)
-                        .setScale(
-                                Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD)),
-                                RoundingMode.UNNECESSARY);
+                new BigDecimal(text).setScale(ConnectTypes.scale(schema), RoundingMode.UNNECESSARY);
             case Timestamp.LOGICAL_NAME ->
                 Timestamp.toLogical(schema, Instant.parse(text).toEpochMilli());
             case Date.LOGICAL_NAME ->

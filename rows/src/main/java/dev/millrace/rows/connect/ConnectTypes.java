@@ -2,7 +2,9 @@ package dev.millrace.rows.connect;
 
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Maps Connect's schemas to types, and back. */
 public final class ConnectTypes {
+
+    private static final String PRECISION = "connect.decimal.precision";
 
     private ConnectTypes() {}
 
@@ -51,6 +55,31 @@ public final class ConnectTypes {
         return type.hasVersion() ? schema.version(1) : schema;
     }
 
+    public static SchemaBuilder decimal(int precision, int scale) {
+        return Decimal.builder(scale).parameter(PRECISION, Integer.toString(precision));
+    }
+
+    /** Returns the digits of a decimal; 0 if its schema does not tell them. */
+    public static int precision(Schema decimal) {
+        return parameter(decimal, PRECISION);
+    }
+
+    /** Returns the digits after the point; 0 for a schema without a fixed scale. */
+    public static int scale(Schema decimal) {
+        return parameter(decimal, Decimal.SCALE_FIELD);
+    }
+
+    private static int parameter(Schema schema, String name) {
+        String text = schema.parameters() == null ? null : schema.parameters().get(name);
+        return text != null && text.matches("[-+]?\\d{1,9}") ? Integer.parseInt(text) : 0;
+    }
+
+    /** Starts a struct that is named after its place. Avro would number it, and a new struct would rename those after it. */
+    public static SchemaBuilder nestedStruct(String place) {
+        UUID hash = UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8));
+        return SchemaBuilder.struct().name("Struct_" + Long.toHexString(hash.getLeastSignificantBits()));
+    }
+
     /** Returns the type of a schema, whatever its name. */
     public static ValueType carrier(Schema schema) {
         return switch (schema.type()) {
@@ -86,7 +115,7 @@ public final class ConnectTypes {
                 type.doc(),
                 parameters,
                 type.type() == Schema.Type.STRUCT ? type.fields() : null,
-                type.type() == Schema.Type.MAP ? type.keySchema() : null,
-                type.type() == Schema.Type.MAP || type.type() == Schema.Type.ARRAY ? type.valueSchema() : null);
+                Fields.keySchema(type),
+                Fields.valueSchema(type));
     }
 }

@@ -1,9 +1,11 @@
 package dev.millrace.rows.connect;
 
 import dev.millrace.rows.type.LogicalType;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /** The names by which settings declare the type of a field. */
@@ -24,8 +26,7 @@ public final class TypeNames {
      */
     public static SchemaBuilder builder(String name) {
         if (name.startsWith("[") && name.endsWith("]")) {
-            return SchemaBuilder.array(
-                    builder(name.substring(1, name.length() - 1)).optional().build());
+            return SchemaBuilder.array(optional(name.substring(1, name.length() - 1)));
         }
         Matcher decimal = DECIMAL.matcher(name);
         if (decimal.matches()) {
@@ -55,5 +56,22 @@ public final class TypeNames {
             case "json" -> ConnectTypes.builder(LogicalType.JSON);
             default -> throw new IllegalArgumentException("unknown type '" + name + "'; there are " + ALL);
         };
+    }
+
+    public static Schema optional(String name) {
+        return builder(name).optional().build();
+    }
+
+    /** Returns the name of one of Connect's own types. Any other logical type has the name of its carrier. */
+    public static String ofConnect(Schema schema) {
+        LogicalType logical = ConnectTypes.logicalType(schema);
+        if (logical == LogicalType.CONNECT_DECIMAL) {
+            return "decimal("
+                    + (schema.parameters() == null ? "" : schema.parameters().get(Decimal.SCALE_FIELD)) + ")";
+        }
+        boolean isOwn = logical != null && logical.schemaName().startsWith("org.apache.kafka.");
+        return isOwn
+                ? ConnectTypes.valueType(schema).name().toLowerCase(Locale.ROOT)
+                : schema.type().getName();
     }
 }

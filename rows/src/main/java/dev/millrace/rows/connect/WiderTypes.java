@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect;
 
+import static dev.millrace.rows.connect.ConnectTypes.scale;
 import static dev.millrace.rows.type.ValueType.BYTES;
 import static dev.millrace.rows.type.ValueType.DATE;
 import static dev.millrace.rows.type.ValueType.DECIMAL;
@@ -11,18 +12,17 @@ import static dev.millrace.rows.type.ValueType.STRING;
 import static dev.millrace.rows.type.ValueType.TIME;
 import static dev.millrace.rows.type.ValueType.TIMESTAMP;
 
+import dev.millrace.rows.infer.NumberTraits;
+import dev.millrace.rows.infer.Traits;
+import dev.millrace.rows.infer.Typing;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.util.Date;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
@@ -50,19 +50,16 @@ public final class WiderTypes {
         }
     }
 
-    private static final String PRECISION = "connect.decimal.precision";
-    private static final int FLOAT64_DIGITS = 15;
     private static final Map<ValueType, Integer> WHOLE_DIGITS =
             Map.of(ValueType.INT8, 3, ValueType.INT16, 5, ValueType.INT32, 10, ValueType.INT64, 19);
-    private static final Schema DOCUMENT = TypeNames.builder("json").optional().build();
-    private static final Schema ANY_DECIMAL =
-            TypeNames.builder("decimal").optional().build();
-    private static final Schema MOMENT =
-            TypeNames.builder("timestamp(6)").optional().build();
 
-    /** The types of numbers without a schema. Each is wider than those before it. */
-    private static final List<Schema> NUMBERS =
-            List.of(Schema.OPTIONAL_INT64_SCHEMA, Schema.OPTIONAL_FLOAT64_SCHEMA, ANY_DECIMAL);
+    /** The schemas for values without one, by the names of their types. */
+    private static final Map<String, Schema> INFERRED = Stream.of(
+                    "boolean", "int64", "float64", "decimal", "string", "bytes", "timestamp(6)", "json")
+            .collect(Collectors.toMap(name -> name, TypeNames::optional));
+
+    private static final Map<Schema, Long> TRAITS =
+            INFERRED.keySet().stream().collect(Collectors.toMap(INFERRED::get, Traits::ofType));
 
     private WiderTypes() {}
 
@@ -83,34 +80,8 @@ public final class WiderTypes {
         if (value == null) {
             return before;
         }
-        Schema own = typeOf(value);
-        if (before == null || before.equals(own)) {
-            return own;
-        }
-        return NUMBERS.contains(before) && NUMBERS.contains(own)
-                ? NUMBERS.get(Math.max(NUMBERS.indexOf(before), NUMBERS.indexOf(own)))
-                : DOCUMENT;
-    }
-
-    private static Schema typeOf(Object value) {
-        if (value instanceof BigDecimal || value instanceof BigInteger) {
-            return ANY_DECIMAL;
-        }
-        if (value instanceof Number) {
-            return value instanceof Double || value instanceof Float
-                    ? Schema.OPTIONAL_FLOAT64_SCHEMA
-                    : Schema.OPTIONAL_INT64_SCHEMA;
-        }
-        if (value instanceof Boolean) {
-            return Schema.OPTIONAL_BOOLEAN_SCHEMA;
-        }
-        if (value instanceof byte[] || value instanceof ByteBuffer) {
-            return Schema.OPTIONAL_BYTES_SCHEMA;
-        }
-        if (value instanceof Date) {
-            return MOMENT;
-        }
-        return value instanceof String ? Schema.OPTIONAL_STRING_SCHEMA : DOCUMENT;
+        long known = before == null ? Traits.NONE : TRAITS.getOrDefault(before, Traits.ALL_KINDS);
+        return INFERRED.get(Typing.DOCUMENTS.typeName(known | Traits.of(value), false));
     }
 
     /** Returns whether the values of two types, or of a part of them, have only their text in common. */
@@ -156,7 +127,7 @@ public final class WiderTypes {
                                 of(first.keySchema(), second.keySchema()),
                                 of(first.valueSchema(), second.valueSchema()))
                         .build();
-            default -> one == other ? first : wide == JSON ? DOCUMENT : Schema.STRING_SCHEMA;
+            default -> one == other ? first : wide == JSON ? TypeNames.optional("json") : Schema.STRING_SCHEMA;
         };
     }
 
@@ -182,30 +153,20 @@ public final class WiderTypes {
         int wholeDigits = Math.max(wholeDigits(first), wholeDigits(second));
         return wholeDigits == Integer.MAX_VALUE
                 ? Decimal.schema(scale)
-                : Decimal.builder(scale)
-                        .parameter(PRECISION, Integer.toString(wholeDigits + scale))
-                        .build();
+                : ConnectTypes.decimal(wholeDigits + scale, scale).build();
     }
 
     private static boolean fitsFloat64(Schema number) {
         return ConnectTypes.valueType(number) == DECIMAL
-                ? wholeDigits(number) <= FLOAT64_DIGITS - scale(number)
+                ? wholeDigits(number) <= NumberTraits.FLOAT64_DIGITS - scale(number)
                 : !Mark.LARGE.isOn(number);
     }
 
     /** Returns the digits before the point; the largest number for a decimal without a precision. */
     private static int wholeDigits(Schema number) {
-        String precision =
-                number.parameters() == null ? null : number.parameters().get(PRECISION);
+        int precision = ConnectTypes.precision(number);
         return WHOLE_DIGITS.getOrDefault(
-                ConnectTypes.valueType(number),
-                precision == null ? Integer.MAX_VALUE : Integer.parseInt(precision) - scale(number));
-    }
-
-    private static int scale(Schema number) {
-        return Decimal.LOGICAL_NAME.equals(number.name())
-                ? Integer.parseInt(number.parameters().get(Decimal.SCALE_FIELD))
-                : 0;
+                ConnectTypes.valueType(number), precision == 0 ? Integer.MAX_VALUE : precision - scale(number));
     }
 
     /** A count of nanoseconds ends in the year 2262, so timestamps with so many digits are carried as text. */

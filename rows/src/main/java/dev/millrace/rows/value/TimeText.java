@@ -72,16 +72,10 @@ public final class TimeText {
     }
 
     private static LocalTime time(Matcher text) throws ValueException {
-        String fraction = text.group("fraction") == null ? "" : text.group("fraction");
-        int nanos = 0;
-        for (int i = 0; i < Math.max(NANO_DIGITS, fraction.length()); i++) {
-            int digit = i < fraction.length() ? fraction.charAt(i) - '0' : 0;
-            if (i < NANO_DIGITS) {
-                nanos = nanos * 10 + digit;
-            } else if (digit != 0) {
-                throw new ValueException("has more than " + NANO_DIGITS + " digits after the second");
-            }
+        if (isBelowNanos(text.group("fraction"))) {
+            throw new ValueException("has more than " + NANO_DIGITS + " digits after the second");
         }
+        int nanos = nanos(text.group("fraction"));
         try {
             return LocalTime.of(number(text, "hour"), number(text, "minute"), number(text, "second"), nanos);
         } catch (DateTimeException e) {
@@ -107,5 +101,16 @@ public final class TimeText {
     private static int number(Matcher text, String group) {
         String digits = text.group(group);
         return digits == null ? 0 : Integer.parseInt(digits);
+    }
+
+    /** Reads the first nine digits after the second. */
+    static int nanos(@Nullable String fraction) {
+        return fraction == null ? 0 : Integer.parseInt(fraction + "000000000", 0, NANO_DIGITS, 10);
+    }
+
+    static boolean isBelowNanos(@Nullable String fraction) {
+        return fraction != null
+                && fraction.length() > NANO_DIGITS
+                && !fraction.substring(NANO_DIGITS).matches("0*");
     }
 }

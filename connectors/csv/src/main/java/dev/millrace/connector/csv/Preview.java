@@ -5,7 +5,6 @@ import dev.millrace.connector.csv.source.CsvSourceFormat;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.config.SchemaSettings;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
-import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.FileRecords;
 import dev.millrace.connector.storage.source.OpenFile;
@@ -17,6 +16,7 @@ import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;
@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -119,7 +120,7 @@ public final class Preview {
 
     private void showFields(CsvRows table) {
         out.println();
-        for (Field field : table.valueSchema().fields()) {
+        for (Field field : table.shape().valueSchema().fields()) {
             out.printf("%-24s %s%n", field.name(), type(field.schema()));
         }
     }
@@ -175,10 +176,17 @@ public final class Preview {
         }
         out.println();
         out.println("# These settings keep the types, whatever later files have:");
-        types.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
+        new TreeMap<>(types).forEach((column, type) -> {
             // As in a properties file, where a blank would end the name.
-            String prefix = "field." + entry.getKey().replaceAll("([ :=\\\\])", "\\\\$1");
-            entry.getValue().settings().forEach(setting -> out.println(prefix + "." + setting));
+            String prefix = "field." + column.replaceAll("([ :=\\\\])", "\\\\$1");
+            String format = type.format();
+            out.println(prefix + ".type=" + type.name());
+            if (format != null) {
+                out.println(prefix + (type.isNumber() ? ".decimal=" + format.charAt(0) : ".format=" + format));
+            }
+            if (format != null && type.isNumber() && format.length() > 1) {
+                out.println(prefix + ".thousands=" + (int) format.charAt(1));
+            }
         });
     }
 }

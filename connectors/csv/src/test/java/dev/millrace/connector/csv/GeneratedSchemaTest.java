@@ -248,6 +248,30 @@ class GeneratedSchemaTest {
         }
 
         @Test
+        void goes_on_with_the_types_in_an_offset_of_a_release() throws IOException {
+            Path file = write("a.csv", "n;price;day;code\nx;x;x;x\n");
+            SourceRecord first = readExactly().get(0);
+            Map<String, Object> types = Map.of(
+                    "type.n",
+                    "float64",
+                    "type.price",
+                    "decimal(2) ,.",
+                    "type.day",
+                    "date d/M/yyyy",
+                    "type.code",
+                    "string");
+            offsets.offset(first.sourcePartition()).putAll(types);
+            Files.writeString(file, "1;1.500;1/2/2024;7\n", StandardOpenOption.APPEND);
+            write("b.csv", "n;price;day;code\n1;1.500;1/2/2024;7\n");
+
+            assertThat(readExactly()).hasSize(2).allSatisfy(record -> {
+                assertThat(values((Struct) record.value()))
+                        .containsExactly(1.0, new BigDecimal("1500.00"), new Date(1706745600000L), "7");
+                assertThat(Map.<String, Object>copyOf(record.sourceOffset())).containsAllEntriesOf(types);
+            });
+        }
+
+        @Test
         void becomes_no_text_if_malformed_rows_are_left_out() throws IOException {
             Path file = write("a.csv", "id;count\n1;2\n");
             readExactly();

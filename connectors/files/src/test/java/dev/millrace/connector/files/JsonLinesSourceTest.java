@@ -178,6 +178,21 @@ class JsonLinesSourceTest {
     }
 
     @Test
+    void goes_on_with_the_types_in_an_offset_of_a_release() throws Exception {
+        String types = "{'a':'scalars','b':['decimal'],'c':{'n':'decimal(2)','f':'float64'},'d':'document','e':'null'}"
+                .replace('\'', '"');
+        append("{}\n{'a':1,'b':[2],'c':{'n':3,'f':4},'d':{'x':5}}\n");
+        SourceRecord first = records().get(0);
+        worker.commit(first);
+        worker.offset(first.sourcePartition()).put("types", types);
+
+        List<SourceRecord> rest = records("json.struct.fields", "c", "json.mixed.values", "string");
+
+        assertThat(Worker.texts(rest)).containsExactly("{'a':'1','b':[2],'c':{'n':3.00,'f':4.0},'d':{'x':5},'e':null}");
+        assertThat(rest.get(0).sourceOffset().get("types")).isEqualTo(types);
+    }
+
+    @Test
     void makes_numbers_text_for_a_later_code_that_would_end_the_task() throws Exception {
         Object[] settings = {"malformed.rows", "fail", "json.mixed.values", "string"};
         append("{'zip':10115}\n");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.connect.task.PlainValues;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.server.TerminalText;
 import java.math.BigDecimal;
@@ -101,15 +102,13 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
     }
 
     private static JsonNode cell(Schema schema, @Nullable Object value) {
-        if (value instanceof BigDecimal decimal && decimal.scale() >= PADDED_SCALE_MIN && declaresNoDigits(schema)) {
+        if (value instanceof BigDecimal decimal
+                && decimal.scale() >= PADDED_SCALE_MIN
+                && ConnectTypes.precision(schema) == 0) {
             BigDecimal stripped = decimal.stripTrailingZeros();
             return DecimalNode.valueOf(stripped.setScale(Math.max(0, stripped.scale())));
         }
         return PlainValues.decoded(schema, value);
-    }
-
-    private static boolean declaresNoDigits(Schema schema) {
-        return schema.parameters() == null || !schema.parameters().containsKey("connect.decimal.precision");
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.sink;
 
+import dev.millrace.connector.csv.format.CharacterSettings;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.sink.row.RowFormat;
 import dev.millrace.connector.csv.sink.row.RowPrinter;
@@ -7,12 +8,12 @@ import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.sink.SinkConfig;
 import dev.millrace.connector.storage.store.local.FileOpener;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -20,8 +21,6 @@ import org.apache.kafka.common.config.ConfigDef;
 public final class CsvSinkConfig {
 
     public static final ConfigDef DEFINITION = CsvSinkSettings.DEFINITION;
-
-    private static final Pattern CHARACTER_CODE = Pattern.compile("[0-9]{1,3}");
 
     private final AbstractConfig settings;
     private final SinkConfig files;
@@ -62,40 +61,17 @@ public final class CsvSinkConfig {
 
     /** Returns a dialect that the CSV source can read. */
     private CsvDialect dialect() {
-        String name = settings.getString(CsvSinkSettings.CHARSET);
-        Charset charset;
-        try {
-            charset = Charset.forName(name);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(
-                    CsvSinkSettings.CHARSET, "no charset '" + name + "'; well-known ones are UTF-8 and windows-1252");
-        }
+        Charset named = CharacterSettings.charset(settings, CsvSinkSettings.CHARSET);
         // Java would write a byte order mark before each row.
-        charset = charset.equals(StandardCharsets.UTF_16) ? StandardCharsets.UTF_16BE : charset;
-        try {
-            return new CsvDialect(
-                    character(CsvSinkSettings.SEPARATOR),
-                    character(CsvSinkSettings.QUOTE),
-                    CsvDialect.NONE,
-                    charset,
-                    CsvDialect.NullIndicator.NEITHER);
-        } catch (IllegalArgumentException e) {
-            String reason = String.valueOf(e.getMessage());
-            throw new SettingException(
-                    reason.startsWith("charset") ? CsvSinkSettings.CHARSET : CsvSinkSettings.SEPARATOR, reason);
+        Charset charset = named.equals(StandardCharsets.UTF_16) ? StandardCharsets.UTF_16BE : named;
+        char separator = (char) CharacterSettings.character(settings, CsvSinkSettings.SEPARATOR);
+        int quote = CharacterSettings.character(settings, CsvSinkSettings.QUOTE);
+        if (quote == CsvDialect.NONE) {
+            throw new SettingException(CsvSinkSettings.QUOTE, "there must be one");
         }
-    }
-
-    private char character(String setting) {
-        String text = settings.getString(setting);
-        if (text.length() == 1 && !Character.isDigit(text.charAt(0))) {
-            return text.charAt(0);
-        }
-        if (CHARACTER_CODE.matcher(text).matches()) {
-            return (char) Integer.parseInt(text);
-        }
-        throw new SettingException(
-                setting, "'" + text + "' is neither a character nor the decimal code of one; 9 is a tab");
+        return SettingValues.read(
+                CsvSinkSettings.SEPARATOR,
+                () -> new CsvDialect(separator, quote, CsvDialect.NONE, charset, CsvDialect.NullIndicator.NEITHER));
     }
 
     private String choice(String setting) {

@@ -1,75 +1,102 @@
 package dev.millrace.connector.csv.source;
 
-import dev.millrace.connector.csv.source.row.Cells;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
 import dev.millrace.connector.csv.source.row.CsvRow;
-import dev.millrace.connector.csv.source.row.FoundType;
+import dev.millrace.connector.csv.source.row.RowCells;
 import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.storage.source.config.FileRanges;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.text.MalformedRowException;
+import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 
 /** The rows of a CSV file. */
 public final class CsvRows implements RowCursor {
 
-    private FileTable table;
+    private final FileHeader header;
     private final RowReader reader;
-    private final boolean endIsFinal;
+    private final TopicTypes topic;
     private final ColumnWarnings warnings;
-    private final TypeGrowth growth;
+    private Map<String, FoundType> types;
+    private RowShape shape;
     private Map<String, Object> formatState;
 
-    CsvRows(FileTable table, RowReader reader, boolean endIsFinal, TypeGrowth growth) {
-        this.table = table;
+    CsvRows(
+            FileHeader header,
+            Map<String, FoundType> types,
+            RowReader reader,
+            TopicTypes topic,
+            ColumnWarnings warnings) {
+        this.header = header;
         this.reader = reader;
-        this.endIsFinal = endIsFinal;
-        this.warnings = growth.warnings();
-        this.growth = growth;
-        this.formatState = table.start().toFormatState();
+        this.topic = topic;
+        this.warnings = warnings;
+        use(types);
     }
 
-    public Schema valueSchema() {
-        return table.shape().valueSchema();
+    private void use(Map<String, FoundType> ofFile) {
+        shape = header.shape(ofFile);
+        types = ofFile;
+        formatState = TopicTypes.formatState(header, ofFile);
+        topic.putAll(ofFile);
     }
 
     /** Returns the types that were found, by column. */
     public Map<String, FoundType> types() {
-        return table.start().types();
+        return types;
     }
 
     @Override
     public boolean next() throws IOException {
-        FileRanges ranges = growth.config().files().ranges();
+        FileRanges ranges = header.config().files().ranges();
+        boolean endIsFinal = header.file().endIsFinal();
         return ranges.areAll() ? reader.advance(endIsFinal) : reader.advance(endIsFinal, ranges::hasByte);
     }
 
     @Override
     public Struct value() throws MalformedRowException {
-        Cells cells = reader.cells();
+        RowCells cells = reader.cells();
         if (cells == null) {
             throw new MalformedRowException(((CsvRow.Malformed) reader.row()).reason());
         }
         try {
-            return table.shape().value(cells, warnings);
+            return shape.value(cells, warnings);
         } catch (MalformedRowException e) {
-            FileTable wider = growth.toHold(table, (CsvRow.Parsed) reader.row());
-            if (wider == null) {
+            if (!widenFor(cells.texts())) {
                 throw e;
             }
-            table = wider;
-            formatState = wider.start().toFormatState();
-            return wider.shape().value(cells, warnings);
+            return shape.value(cells, warnings);
         }
+    }
+
+    /** Widens exact types for a row that their survey has not seen. Returns false if the row is malformed in any case. */
+    private boolean widenFor(String[] row) {
+        List<Integer> unfit =
+                header.config().findsExactTypes() && header.columns().fits(row) ? shape.unfitColumns(row) : List.of();
+        Map<String, FoundType> wider = new HashMap<>(types);
+        boolean hasGrown = !unfit.isEmpty() && unfit.stream().allMatch(index -> topic.widen(header, wider, row, index));
+        if (!hasGrown || !header.shape(wider).unfitColumns(row).isEmpty()) {
+            return false;
+        }
+        for (int index : unfit) {
+            String column = header.columns().names().get(index);
+            if (FoundType.TEXT.equals(wider.get(column))) {
+                warnings.onTextAmongValues(column, row[index], header.file().path() + ":" + line());
+            }
+        }
+        use(wider);
+        return true;
     }
 
     @Override
     public RecordShape shape() {
-        return table.shape().record();
+        return shape.record();
     }
 
     @Override
@@ -94,7 +121,7 @@ public final class CsvRows implements RowCursor {
 
     @Override
     public long recordBytes() {
-        return table.shape().recordBytes(reader.rowBytes());
+        return shape.recordBytes(reader.rowBytes());
     }
 
     @Override
@@ -116,8 +143,8 @@ public final class CsvRows implements RowCursor {
     @Override
     public void close() {
         reader.mixedEmptyColumns().stream()
-                .filter(table.shape()::canBeEmpty)
-                .forEach(column -> warnings.onMixedEmptyCells(
-                        table.header().columns().names().get(column)));
+                .filter(shape::canBeEmpty)
+                .forEach(column ->
+                        warnings.onMixedEmptyCells(header.columns().names().get(column)));
     }
 }

@@ -2,21 +2,19 @@ package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
-import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.TableStart;
-import dev.millrace.connector.storage.source.config.InputFiles;
 import dev.millrace.connector.storage.source.config.SourceConfig;
-import dev.millrace.connector.storage.source.format.FileSample;
+import dev.millrace.connector.storage.source.format.FileSurvey;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
-import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.rows.connect.WiderTypes;
+import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
-import java.time.Clock;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +35,7 @@ public final class CsvSourceFormat implements SourceFormat {
 
     private final CsvSourceConfig config;
     private final ColumnWarnings warnings;
+    private final ColumnWarnings silent = new ColumnWarnings(warning -> {});
     private final TopicTypes types;
     private final Set<String> checkedColumns = new LinkedHashSet<>();
 
@@ -47,7 +46,7 @@ public final class CsvSourceFormat implements SourceFormat {
     public CsvSourceFormat(CsvSourceConfig config, ColumnWarnings warnings) {
         this.config = config;
         this.warnings = warnings;
-        this.types = TopicTypes.ofInput(config, new InputFiles(config.files(), Clock.systemUTC()), warnings);
+        this.types = new TopicTypes(config, warnings, config.findsExactTypes());
     }
 
     @Override
@@ -62,48 +61,43 @@ public final class CsvSourceFormat implements SourceFormat {
 
     @Override
     public void restore(Map<String, Object> formatState) {
-        types.restore(TableStart.ofFormatState(formatState).types());
+        types.restore(formatState);
     }
 
     @Override
     public @Nullable CsvRows read(SourceFile file, @Nullable FilePosition position) throws IOException {
-        FileTable table =
-                table(file, position == null ? null : TableStart.ofFormatState(position.formatState()), types);
-        if (table == null) {
+        Map<String, Object> state = position == null ? Map.of() : position.formatState();
+        FileHeader header = FileHeader.read(file, config, position == null ? null : TableStart.ofFormatState(state));
+        if (header == null) {
             return null;
         }
-        types.putAll(table.start().types());
+        var rows = new CsvRows(header, types.of(header, state, warnings), header.rows(position), types, warnings);
         if (position == null || position.rows() == 0) {
-            logFindings(file.path(), table);
+            logFindings(header, rows.types());
         }
-        RowReader reader = position == null
-                ? table.header().rows(file.bytes(), config)
-                : table.header().rows(file.bytes(), config, position.offset(), position.line());
-        return new CsvRows(table, reader, file.endIsFinal(), growth(file));
+        return rows;
     }
 
     @Override
     public @Nullable RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
-        FileTable table = table(file, TableStart.ofFormatState(formatState), TopicTypes.ofFirstRows());
-        return table == null
+        FileHeader header = FileHeader.read(file, config, TableStart.ofFormatState(formatState));
+        TopicTypes own = new TopicTypes(config, silent, false);
+        return header == null
                 ? null
-                : new CsvRows(table, table.header().rows(file.bytes(), config), file.endIsFinal(), growth(file));
-    }
-
-    private TypeGrowth growth(SourceFile file) {
-        return new TypeGrowth(file.path(), config, types, warnings);
+                : new CsvRows(header, own.of(header, formatState, silent), header.rows(null), own, silent);
     }
 
     /** A column that only some files have is optional. */
     @Override
     public @Nullable RecordShape describe(List<Location> files) throws IOException {
         List<Schema> schemas = new ArrayList<>();
-        for (Location path : FileSample.of(files)) {
+        for (Location path : FileSurvey.sample(files)) {
             try (SourceFile file = SourceFile.open(path, config())) {
-                FileTable table = table(file, null, types);
-                if (table != null) {
-                    types.putAll(table.start().types());
-                    schemas.add(table.shape().valueSchema());
+                FileHeader header = FileHeader.read(file, config, null);
+                if (header != null) {
+                    Map<String, FoundType> found = types.of(header, Map.of(), silent);
+                    schemas.add(header.shape(found).valueSchema());
+                    types.putAll(found);
                 }
             }
         }
@@ -115,8 +109,7 @@ public final class CsvSourceFormat implements SourceFormat {
 
     @Override
     public List<String> untypedFields() {
-        List<String> untyped = types.untyped();
-        return config.findsExactTypes() && untyped.stream().anyMatch(config::leavesTypeOpen) ? untyped : List.of();
+        return types.untyped();
     }
 
     @Override
@@ -136,12 +129,12 @@ public final class CsvSourceFormat implements SourceFormat {
 
     @Override
     public void check(SourceFile file) throws IOException {
-        FileTable table = table(file, null, TopicTypes.ofFirstRows());
-        if (table != null) {
-            checkedColumns.addAll(new TreeSet<>(table.start().types().keySet()));
-            if (hasFolderFields()) {
-                checkedColumns.addAll(FolderFields.of(file.path()).keySet());
-            }
+        FileHeader header = FileHeader.read(file, config, null);
+        if (header != null) {
+            Map<String, FoundType> found = new TopicTypes(config, silent, false).of(header, Map.of(), silent);
+            header.shape(found); // Compares the columns with the settings.
+            checkedColumns.addAll(new TreeSet<>(found.keySet()));
+            checkedColumns.addAll(folderFields(file.path()).keySet());
         }
     }
 
@@ -160,40 +153,29 @@ public final class CsvSourceFormat implements SourceFormat {
         return config.requiresColumns();
     }
 
-    private @Nullable FileTable table(SourceFile file, @Nullable TableStart known, TopicTypes topic)
-            throws IOException {
-        return FileTable.of(file.path(), file.bytes(), file.head(), config, known, topic);
-    }
-
     /** Logs what was detected in the file. */
-    private void logFindings(Location path, FileTable table) {
-
-        table.numberSettings().forEach(warnings::onNumbersAsText);
-        table.start().types().forEach((column, type) -> {
-            if (table.start().separator() == ',' && type.resemblesList() && config.leavesNumbersOpen(column)) {
+    private void logFindings(FileHeader header, Map<String, FoundType> found) {
+        found.forEach((column, type) -> {
+            if (header.hasCommas() && type.resemblesList() && config.fields().leavesNumbersOpen(column)) {
                 warnings.onNumbersLikeLists(column);
             }
         });
-        boolean isPlain = table.start()
-                .withTypes(Map.of())
-                .equals(config.tableSearch(table.header().dialect().charset()).goOn(TableStart.PLAIN));
-        boolean hasOtherCharset =
-                !table.header().dialect().charset().equals(config.csvDialect().charset());
-        if (!isPlain || hasOtherCharset || table.header().columns().isNumbered()) {
-            char separator = table.start().separator();
+        TableStart start = header.start();
+        Charset charset = header.dialect().charset();
+        boolean isPlain = start.equals(config.tableSearch(charset).goOn(TableStart.PLAIN));
+        if (!isPlain
+                || !charset.equals(config.csvDialect().charset())
+                || header.columns().isNumbered()) {
             LOG.info(
                     "table found: file={} separator={} lines above={} charset={} columns={}",
-                    path,
-                    separator == '\t' ? "tab" : separator,
-                    table.start().linesAbove(),
-                    table.header().dialect().charset(),
-                    table.header().columns().names());
+                    header.file().path(),
+                    start.separator() == '\t' ? "tab" : start.separator(),
+                    start.linesAbove(),
+                    charset,
+                    header.columns().names());
         }
-        if (!table.start().types().isEmpty()) {
-            LOG.info(
-                    "types found: file={} types={}",
-                    path,
-                    new TreeMap<>(table.start().types()));
+        if (!found.isEmpty()) {
+            LOG.info("types found: file={} types={}", header.file().path(), new TreeMap<>(found));
         }
     }
 }

@@ -4,27 +4,38 @@ import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
 import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.RowReader;
+import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
 import dev.millrace.connector.csv.source.row.TableStart;
 import dev.millrace.connector.storage.source.file.FileBytes;
-import dev.millrace.connector.storage.source.file.FileHead;
 import dev.millrace.connector.storage.source.format.SourceFile;
+import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.FileEncoding;
+import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
+import java.util.Map;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The format and the columns of a file.
  *
- * @param start has types only if it was stored with them
  * @param dialect with the file's charset and separator
  * @param valuesOffset position in the file after the header
  * @param linesBefore physical lines up to there
  */
-record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, long valuesOffset, long linesBefore) {
+record FileHeader(
+        SourceFile file,
+        CsvSourceConfig config,
+        TableStart start,
+        CsvDialect dialect,
+        ColumnNames columns,
+        long valuesOffset,
+        long linesBefore) {
 
     /** Four times as many as a spreadsheet has. Each one takes memory in every record, however short the row. */
     private static final int COLUMNS_MAX = 65_536;
@@ -36,15 +47,15 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
      * @return null when the file ends before
      * @throws ConnectException when the header can't be read
      */
-    static @Nullable FileHeader read(
-            Location path, FileBytes bytes, FileHead head, CsvSourceConfig config, @Nullable TableStart known)
+    static @Nullable FileHeader read(SourceFile file, CsvSourceConfig config, @Nullable TableStart known)
             throws IOException {
-        boolean endIsFinal = SourceFile.isComplete(bytes, config.files());
-        FileEncoding encoding;
+        Location path = file.path();
+        FileBytes bytes = file.bytes();
+        boolean endIsFinal = file.endIsFinal();
+        FileEncoding encoding = file.encoding(config.csvDialect().charset());
         TableSearch search;
         TableStart start;
         try {
-            encoding = head.encoding(config.csvDialect().charset());
             search = config.tableSearch(encoding.charset());
             start = known == null ? find(search, bytes, encoding.textOffset(), !endIsFinal) : search.goOn(known);
         } catch (IllegalArgumentException e) {
@@ -89,17 +100,14 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
         } else {
             columns = config.header().names(null, false);
         }
-        return new FileHeader(start, dialect, columns, offset, linesBefore);
+        return new FileHeader(file, config, start, dialect, columns, offset, linesBefore);
     }
 
-    /** Returns a reader for all rows of values. */
-    RowReader rows(FileBytes bytes, CsvSourceConfig config) throws IOException {
-        return rows(bytes, config, valuesOffset, linesBefore);
-    }
-
-    /** Returns a reader for the rows from a position. */
-    RowReader rows(FileBytes bytes, CsvSourceConfig config, long offset, long line) throws IOException {
-        return rows(bytes, config, dialect, offset, line);
+    /** Returns a reader for the rows from a position, or for all rows of values if that is null. */
+    RowReader rows(@Nullable FilePosition position) throws IOException {
+        return position == null
+                ? rows(file.bytes(), config, dialect, valuesOffset, linesBefore)
+                : rows(file.bytes(), config, dialect, position.offset(), position.line());
     }
 
     private static RowReader rows(FileBytes bytes, CsvSourceConfig config, CsvDialect dialect, long offset, long line)
@@ -112,5 +120,19 @@ record FileHeader(TableStart start, CsvDialect dialect, ColumnNames columns, lon
         byte[] sample = bytes.read(textOffset, TableSearch.SAMPLE_BYTES_MAX);
         boolean isWhole = sample.length < TableSearch.SAMPLE_BYTES_MAX;
         return search.find(sample, isWhole && !mayGrow, isWhole && mayGrow);
+    }
+
+    /** @throws SettingException when the columns do not match the settings */
+    RowShape shape(Map<String, FoundType> types) {
+        try {
+            boolean hasFolderFields = config.files().hasFolderFields().orElse(false);
+            return config.shape(columns, types, hasFolderFields ? FolderFields.of(file.path()) : Map.of());
+        } catch (SettingException e) {
+            throw new SettingException(e.setting(), file.path() + ": " + e.reason());
+        }
+    }
+
+    boolean hasCommas() {
+        return start.separator() == ',';
     }
 }

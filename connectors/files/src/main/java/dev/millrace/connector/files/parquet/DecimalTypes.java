@@ -4,14 +4,13 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversion;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Objects;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.DecimalLogicalTypeAnnotation;
@@ -29,13 +28,13 @@ public record DecimalTypes(int variableScale, boolean asText) {
 
     private static final int INT32_DIGITS = 9;
     private static final int INT64_DIGITS = 18;
-    private static final String PRECISION = "connect.decimal.precision";
+
     private static final String AS_TEXT = "parquet.decimal.format=string";
 
     StoredType stored(Schema schema) {
         boolean isVariable = ConnectTypes.logicalType(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
-        int scale = isVariable ? variableScale : parameter(schema, Decimal.SCALE_FIELD);
-        int declared = isVariable ? 0 : parameter(schema, PRECISION);
+        int scale = isVariable ? variableScale : ConnectTypes.scale(schema);
+        int declared = isVariable ? 0 : ConnectTypes.precision(schema);
         int precision = Math.max(scale, declared <= 0 ? PRECISION_MAX : declared - Math.min(0, scale));
         if (precision > PRECISION_MAX || (asText && declared <= 0)) {
             return TextTypes.text(schema).withHint(LogicalType.VARIABLE_SCALE_DECIMAL);
@@ -56,12 +55,7 @@ public record DecimalTypes(int variableScale, boolean asText) {
                 PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
                 type,
                 isVariable ? LogicalType.VARIABLE_SCALE_DECIMAL : null,
-                value -> fixed((BigInteger) unscaled.of(value)));
-    }
-
-    private static int parameter(Schema schema, String name) {
-        String text = schema.parameters() == null ? null : schema.parameters().get(name);
-        return text == null ? 0 : Integer.parseInt(text);
+                value -> fixed((BigInteger) unscaled.apply(value)));
     }
 
     private static BigInteger unscaled(BigDecimal number, DecimalLogicalTypeAnnotation type, String remedy)
@@ -84,15 +78,13 @@ public record DecimalTypes(int variableScale, boolean asText) {
         return padded;
     }
 
-    static SchemaBuilder schema(int precision, int scale) {
-        return Decimal.builder(scale).parameter(PRECISION, Integer.toString(precision));
-    }
-
     /** @param wasVariable whether the zeros at the end are only those of the column */
     static LoadedType loaded(DecimalLogicalTypeAnnotation type, boolean isOptional, boolean wasVariable) {
         if (!wasVariable) {
             return LoadedType.of(
-                    schema(type.getPrecision(), type.getScale()), isOptional, value -> load(value, type.getScale()));
+                    ConnectTypes.decimal(type.getPrecision(), type.getScale()),
+                    isOptional,
+                    value -> load(value, type.getScale()));
         }
         return LoadedType.ofJava(ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL), isOptional, value -> {
             BigDecimal shortest = load(value, type.getScale()).stripTrailingZeros();

@@ -7,6 +7,7 @@ import dev.millrace.rows.value.Conversions;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.Objects;
+import java.util.UUID;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.parquet.io.api.Binary;
@@ -103,7 +104,7 @@ public final class ScalarTypes {
                         value -> value instanceof Integer bits ? (Object) Integer.toUnsignedLong(bits) : value);
             default ->
                 LoadedType.of(
-                        DecimalTypes.schema(20, 0),
+                        ConnectTypes.decimal(20, 0),
                         isOptional,
                         value -> new BigDecimal(Long.toUnsignedString((Long) value)));
         };

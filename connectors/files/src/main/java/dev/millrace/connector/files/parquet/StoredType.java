@@ -1,6 +1,7 @@
 package dev.millrace.connector.files.parquet;
 
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.value.Conversion;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The column for the scalar values of a schema.
  *
  * @param hint the type that Parquet lacks, which the file's footer names for Millrace's source
+ * @param toParquet returns a boolean, a number or a {@code byte[]}
  */
 public record StoredType(
         PrimitiveTypeName physical,

@@ -4,6 +4,7 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Conversion;
 import dev.millrace.rows.value.Times;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -56,7 +57,7 @@ public final class TimeTypes {
                 LogicalTypeAnnotation.timestampType(type == ValueType.TIMESTAMP, unit),
                 value -> unit == TimeUnit.MILLIS && value instanceof Date date
                         ? (Object) date.getTime()
-                        : count.of(value));
+                        : count.apply(value));
     }
 
     /** Times that are text get microseconds: nanoseconds end in 2262, and many readers lack them. */
@@ -139,7 +140,7 @@ public final class TimeTypes {
         LoadedType general = LoadedType.ofJava(ConnectTypes.builder(counting), isOptional, TimeTypes::countOrInfinity);
         return new LoadedType(general.schema(), value -> {
             if (isInfinite(value)) {
-                return general.toConnect().of(value);
+                return general.toConnect().apply(value);
             }
             return isConnects ? new Date((Long) value) : value;
         });

@@ -2,6 +2,7 @@ package dev.millrace.connector.files.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.ValueException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 public final class OffsetText {
     private static final int PLAIN_LENGTH_MAX = 1000;
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]*+=*");
+
+    public interface Reader {
+        void read(String types) throws ValueException;
+    }
 
     private OffsetText() {}
 
@@ -30,19 +35,21 @@ public final class OffsetText {
         }
     }
 
-    public static String unpacked(String stored) {
-        if (!BASE64.matcher(stored).matches()) {
-            return stored;
-        }
-        try (var inflated = new InflaterInputStream(
-                new ByteArrayInputStream(Base64.getDecoder().decode(stored)))) {
-            return new String(inflated.readAllBytes(), UTF_8);
-        } catch (IOException | IllegalArgumentException e) {
-            throw damaged(e);
+    /** Passes on the text of a result of {@link #packed}. */
+    public static void unpack(String stored, Reader reader) {
+        try {
+            reader.read(
+                    BASE64.matcher(stored).matches()
+                            ? inflated(Base64.getDecoder().decode(stored))
+                            : stored);
+        } catch (IOException | ValueException | IllegalArgumentException e) {
+            throw new ConnectException("the types in a stored offset are damaged; reset the connector's offsets", e);
         }
     }
 
-    public static ConnectException damaged(Exception cause) {
-        return new ConnectException("the types in a stored offset are damaged; reset the connector's offsets", cause);
+    private static String inflated(byte[] deflated) throws IOException {
+        try (var text = new InflaterInputStream(new ByteArrayInputStream(deflated))) {
+            return new String(text.readAllBytes(), UTF_8);
+        }
     }
 }

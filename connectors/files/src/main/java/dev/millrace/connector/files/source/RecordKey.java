@@ -1,11 +1,11 @@
 package dev.millrace.connector.files.source;
 
 import dev.millrace.connector.storage.source.format.KeyShape;
+import dev.millrace.rows.connect.ConnectTypes;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -40,18 +40,6 @@ public final class RecordKey {
 
     /** A nested value belongs to its schema, which must stay as it is. */
     private static Schema required(Schema schema) {
-        return schema.type().isPrimitive()
-                ? new ConnectSchema(
-                        schema.type(),
-                        false,
-                        null,
-                        schema.name(),
-                        schema.version(),
-                        null,
-                        schema.parameters(),
-                        null,
-                        null,
-                        null)
-                : schema;
+        return schema.type().isPrimitive() ? ConnectTypes.copy(schema, false, null, schema.parameters()) : schema;
     }
 }

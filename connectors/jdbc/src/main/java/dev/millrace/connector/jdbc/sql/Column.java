@@ -4,9 +4,6 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
-import java.util.Map;
-import java.util.Objects;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 
 /**
@@ -55,23 +52,17 @@ public record Column(String name, Schema type, boolean key) {
 
     /** Returns the digits after the decimal point of a decimal. */
     public int scale() {
-        return Math.max(0, parameter(Decimal.SCALE_FIELD));
+        return Math.max(0, ConnectTypes.scale(type));
     }
 
     /** Returns the digits that the source's column has; 0 when the schema does not tell. */
     public int declaredPrecision() {
-        int precision = parameter("connect.decimal.precision");
-        return precision <= 0 ? 0 : precision + Math.max(0, -parameter(Decimal.SCALE_FIELD));
+        int precision = ConnectTypes.precision(type);
+        return precision <= 0 ? 0 : precision + Math.max(0, -ConnectTypes.scale(type));
     }
 
     /** Returns the digits of a new decimal column. */
     public int precision() {
         return Math.max(Math.max(DECIMAL_PRECISION, declaredPrecision()), scale());
-    }
-
-    private int parameter(String parameter) {
-        String value = Objects.requireNonNullElse(type.parameters(), Map.<String, String>of())
-                .getOrDefault(parameter, "");
-        return value.matches("-?\\d{1,9}") ? Integer.parseInt(value) : 0;
     }
 }

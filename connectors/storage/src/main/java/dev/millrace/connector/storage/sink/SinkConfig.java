@@ -11,10 +11,9 @@ import dev.millrace.connector.storage.sink.row.TimeFolders;
 import dev.millrace.connector.storage.store.OutputStore;
 import dev.millrace.connector.support.BadRowException;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.connect.ValueText;
-import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +57,7 @@ public final class SinkConfig implements AutoCloseable {
         manifestFolder = stateFolder + "/" + PathSegment.of(connector);
         this.stores = stores;
         output = stores.output(SinkSettings.OUTPUT_PATH, settings.getString(SinkSettings.OUTPUT_PATH));
-        zone = parseZone();
+        zone = SettingValues.zone(settings, SinkSettings.TIMEZONE);
         fileName = fileName(settings.originals());
         columns = columns();
         if (fileName.dependsOnRecord()
@@ -148,23 +147,10 @@ public final class SinkConfig implements AutoCloseable {
         return settings.getString(setting).toUpperCase(Locale.ROOT);
     }
 
-    private ZoneId parseZone() {
-        String zone = settings.getString(SinkSettings.TIMEZONE);
-        try {
-            return ZoneId.of(zone);
-        } catch (DateTimeException e) {
-            throw new SettingException(
-                    SinkSettings.TIMEZONE, "no time zone '" + zone + "'; expected UTC, Europe/Berlin or +02:00");
-        }
-    }
-
     private FileNameTemplate fileName(Map<String, Object> properties) {
-        FileNameTemplate template;
-        try {
-            template = new FileNameTemplate(settings.getString(SinkSettings.FILE_NAME), zone, folders());
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.FILE_NAME, Problem.from(e));
-        }
+        String text = settings.getString(SinkSettings.FILE_NAME);
+        FileNameTemplate template =
+                SettingValues.read(SinkSettings.FILE_NAME, () -> new FileNameTemplate(text, zone, folders()));
         String topics = Objects.toString(properties.get("topics"), "");
         if (!template.namesTopic() && (topics.contains(",") || properties.containsKey("topics.regex"))) {
             throw new SettingException(SinkSettings.FILE_NAME, "add {{topic}}, as there is more than one");
@@ -177,15 +163,10 @@ public final class SinkConfig implements AutoCloseable {
         if (parts.isEmpty()) {
             throw new SettingException(SinkSettings.PARTS, "name at least one of " + RecordColumns.PARTS);
         }
-        try {
-            return new RecordColumns(
-                    parts,
-                    settings.getList(SinkSettings.FIELDS),
-                    choice(SinkSettings.NESTED).equals("FLATTEN"),
-                    fieldsOnlyInFolders());
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(SinkSettings.PARTS, String.valueOf(e.getMessage()));
-        }
+        List<String> fields = settings.getList(SinkSettings.FIELDS);
+        boolean flattens = choice(SinkSettings.NESTED).equals("FLATTEN");
+        return SettingValues.read(
+                SinkSettings.PARTS, () -> new RecordColumns(parts, fields, flattens, fieldsOnlyInFolders()));
     }
 
     /** Returns the connector's name. */

@@ -90,7 +90,7 @@ final class FileQueue {
     /** Queues finite files in their order. */
     void start() throws IOException {
         List<KnownFile> known = register.load();
-        known.forEach(file -> format.restore(file.formatState()));
+        known.stream().map(KnownFile::formatState).distinct().forEach(format::restore);
         if (config.follow()) {
             return;
         }

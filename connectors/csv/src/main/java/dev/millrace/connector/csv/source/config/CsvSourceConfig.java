@@ -3,14 +3,16 @@ package dev.millrace.connector.csv.source.config;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.row.FieldSpec;
 import dev.millrace.connector.csv.source.row.FieldType;
-import dev.millrace.connector.csv.source.row.FoundType;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
-import dev.millrace.connector.csv.source.row.TypeSearch;
+import dev.millrace.connector.storage.source.config.DeclaredFields;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.infer.FoundType;
+import dev.millrace.rows.infer.TypeSearch;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,12 +41,11 @@ public final class CsvSourceConfig {
     public CsvSourceConfig(Map<String, String> properties) {
         this.given = Map.copyOf(properties);
         this.settings = new AbstractConfig(CsvSourceSettings.definition(properties), properties, false);
-        TimeSettings times = TimeSettings.of(settings);
         this.files = new SourceConfig(settings);
         this.dialect = DialectSettings.dialect(settings);
         this.schemas = RecordSchemas.of(settings);
         this.header = HeaderSettings.of(settings, given, schemas);
-        this.fields = new FieldSettings(settings, given, times, dialect.nulls() != CsvDialect.NullIndicator.NEITHER);
+        this.fields = new FieldSettings(settings, given, dialect.nulls() != CsvDialect.NullIndicator.NEITHER);
     }
 
     public SourceConfig files() {
@@ -120,12 +121,11 @@ public final class CsvSourceConfig {
         } else {
             mode = files.follow() ? TypeSearch.Mode.EXACT_GROWING : TypeSearch.Mode.EXACT;
         }
-        return new TypeSearch(column, fields.numberSymbols(""), mode, !setsNumberFormat(column));
+        return new TypeSearch(column, fields.numberSymbols(""), mode, !fields.setsNumberFormat(column));
     }
 
-    /** Returns whether a column is read, and the settings leave its type open. */
-    public boolean leavesTypeOpen(String column) {
-        return fields.leavesTypeOpen(column);
+    public FieldSettings fields() {
+        return fields;
     }
 
     /** Returns whether the settings name columns that only a file can confirm, other than those of {@code fields}. */
@@ -137,16 +137,6 @@ public final class CsvSourceConfig {
     /** Returns the text that stands for null, if any. */
     public @Nullable String nullText() {
         return settings.getString(CsvSourceSettings.NULL_VALUE);
-    }
-
-    /** Returns whether a column is read, and the settings leave both its type and the format of numbers open. */
-    public boolean leavesNumbersOpen(String column) {
-        return fields.leavesNumbersOpen(column);
-    }
-
-    /** Returns whether the settings have a format of numbers for a column, or for all. */
-    public boolean setsNumberFormat(String column) {
-        return fields.setsNumberFormat(column);
     }
 
     /**
@@ -171,14 +161,9 @@ public final class CsvSourceConfig {
             }
         });
         requireColumns(specs.stream().map(FieldSpec::name).toList());
-        try {
-            return new RowShape(
-                    columns, specs, schemas.valueStruct(), schemas.key(), files.timestampField(), nullText());
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(
-                    value == null ? CsvSourceSettings.FIELDS : SchemaSettings.VALUE_SCHEMA,
-                    String.valueOf(e.getMessage()));
-        }
+        return SettingValues.read(
+                value == null ? DeclaredFields.FIELDS : SchemaSettings.VALUE_SCHEMA,
+                () -> new RowShape(columns, specs, schemas.valueStruct(), key(), files.timestampField(), nullText()));
     }
 
     /** An expression needs the exact name. A key finds its field in any letter case. */
@@ -212,8 +197,12 @@ public final class CsvSourceConfig {
     public void requireFieldsAmong(List<String> columns) {
         if (findsExactTypes()
                 && !columns.isEmpty()
-                && settings.getList(CsvSourceSettings.FIELDS).isEmpty()) {
-            FieldNames.requireAmong(given, columns);
+                && settings.getList(DeclaredFields.FIELDS).isEmpty()) {
+            DeclaredFields.forEachSetting(given.keySet(), (key, field) -> {
+                if (columns.stream().noneMatch(field::equalsIgnoreCase)) {
+                    throw noColumn(key, field, columns);
+                }
+            });
         }
     }
 }

@@ -1,12 +1,10 @@
 package dev.millrace.connector.csv.source.config;
 
+import dev.millrace.connector.storage.source.config.DeclaredFields;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.rows.connect.TypeNames;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 
 /**
@@ -32,7 +30,6 @@ public final class CsvSourceSettings {
     static final String DECIMAL = "csv.decimal.char";
     static final String THOUSANDS = "csv.thousands.char";
     static final String ROW_MAX_BYTES = "row.max.bytes";
-    static final String FIELDS = "fields";
     static final String REQUIRED_COLUMNS = "required.columns";
     static final String KEY_FIELDS = "key.fields";
     static final String TIMEZONE = "parser.timestamp.timezone";
@@ -43,7 +40,6 @@ public final class CsvSourceSettings {
 
     static final List<String> OF_FIELDS =
             List.of("column", "type", "format", "optional", "default", "strip", "decimal", "thousands");
-    static final Pattern FIELD_SETTING = Pattern.compile("field\\.(.+)\\.([a-z]+)");
     /** The limit of Java arrays is 2 GiB; brokers refuse smaller records. */
     private static final int ROW_BYTES_LIMIT = 1 << 30;
 
@@ -165,7 +161,7 @@ public final class CsvSourceSettings {
                         ConfigDef.Importance.LOW,
                         "The largest size of a row in bytes. A longer one is malformed. Limits the memory, and the search for the end of an unclosed quote.")
                 .define(
-                        FIELDS,
+                        DeclaredFields.FIELDS,
                         ConfigDef.Type.LIST,
                         List.of(),
                         ConfigDef.Importance.HIGH,
@@ -189,7 +185,7 @@ public final class CsvSourceSettings {
                         ConfigDef.Range.between(1, ROW_BYTES_LIMIT),
                         ConfigDef.Importance.LOW,
                         "The size of the read buffer in bytes. It grows to the longest row.");
-        for (String name : fieldNames(properties)) {
+        for (String name : DeclaredFields.names(properties)) {
             String prefix = "field." + name + ".";
             definition
                     .define(
@@ -246,21 +242,5 @@ public final class CsvSourceSettings {
                             "Replaces csv.thousands.char for this field.");
         }
         return definition;
-    }
-
-    static Set<String> fieldNames(Map<String, String> properties) {
-        Set<String> names = new TreeSet<>();
-        for (String name : String.valueOf(properties.getOrDefault(FIELDS, "")).split(",")) {
-            if (!name.isBlank()) {
-                names.add(name.strip());
-            }
-        }
-        for (String key : properties.keySet()) {
-            var matcher = FIELD_SETTING.matcher(key);
-            if (matcher.matches()) {
-                names.add(matcher.group(1));
-            }
-        }
-        return names;
     }
 }

@@ -1,7 +1,11 @@
 package dev.millrace.connector.csv.source.config;
 
+import static dev.millrace.connector.csv.format.CharacterSettings.character;
+
+import dev.millrace.connector.csv.format.CharacterSettings;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import java.nio.charset.Charset;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -23,60 +27,20 @@ final class DialectSettings {
         if (separator == CsvDialect.NONE) {
             throw new SettingException(CsvSourceSettings.SEPARATOR, "there must be one");
         }
-        try {
-            return new CsvDialect(
-                    (char) separator,
-                    character(settings, CsvSourceSettings.QUOTE),
-                    settings.getBoolean(ParserSettings.RFC_4180_PARSER)
-                            ? CsvDialect.NONE
-                            : character(settings, CsvSourceSettings.ESCAPE),
-                    charset(settings.getString(CsvSourceSettings.CHARSET)),
-                    CsvDialect.NullIndicator.valueOf(
-                            settings.getString(CsvSourceSettings.NULL_INDICATOR).toUpperCase(Locale.ROOT)),
-                    leniencies(settings));
-        } catch (IllegalArgumentException e) {
-            String reason = String.valueOf(e.getMessage());
-            throw new SettingException(
-                    reason.startsWith("charset") ? CsvSourceSettings.CHARSET : CsvSourceSettings.SEPARATOR, reason);
-        }
+        int quote = character(settings, CsvSourceSettings.QUOTE);
+        int escape = settings.getBoolean(ParserSettings.RFC_4180_PARSER)
+                ? CsvDialect.NONE
+                : character(settings, CsvSourceSettings.ESCAPE);
+        Charset charset = CharacterSettings.charset(settings, CsvSourceSettings.CHARSET);
+        var nulls = CsvDialect.NullIndicator.valueOf(
+                settings.getString(CsvSourceSettings.NULL_INDICATOR).toUpperCase(Locale.ROOT));
+        return SettingValues.read(
+                CsvSourceSettings.SEPARATOR,
+                () -> new CsvDialect((char) separator, quote, escape, charset, nulls, leniencies(settings)));
     }
 
     static boolean isSeparatorGiven(AbstractConfig settings) {
         return !settings.getString(CsvSourceSettings.SEPARATOR).equalsIgnoreCase(CsvSourceSettings.AUTO);
-    }
-
-    /**
-     * Returns a character that is given as itself or by its code.
-     *
-     * @return {@link CsvDialect#NONE} for none
-     */
-    static int character(AbstractConfig settings, String setting) {
-        String text = settings.getString(setting);
-        if (text.isEmpty()) {
-            return CsvDialect.NONE;
-        }
-        if (text.chars().allMatch(c -> c >= '0' && c <= '9') && text.length() <= 3) {
-            int code = Integer.parseInt(text);
-            return code == 0 ? CsvDialect.NONE : code;
-        }
-        if (text.length() == 1) {
-            return text.charAt(0);
-        }
-        if (text.equals("\\t")) {
-            return '\t';
-        }
-        throw new SettingException(
-                setting, "'" + text + "' is neither one character nor the decimal code of one (9 is a tab)");
-    }
-
-    private static Charset charset(String name) {
-        try {
-            return Charset.forName(name);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(
-                    CsvSourceSettings.CHARSET,
-                    "no charset '" + name + "'; well-known ones are UTF-8, ISO-8859-1 and windows-1252");
-        }
     }
 
     private static Set<CsvDialect.Leniency> leniencies(AbstractConfig settings) {

@@ -1,16 +1,15 @@
 package dev.millrace.connector.csv.source.config;
 
+import dev.millrace.connector.storage.source.config.DeclaredFields;
 import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.connect.TypeNames;
 import java.util.List;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.connect.data.Date;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
-import org.apache.kafka.connect.data.Time;
-import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +30,9 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
         Schema value = schema(settings, SchemaSettings.VALUE_SCHEMA);
         Schema key = schema(settings, SchemaSettings.KEY_SCHEMA);
         boolean generates = settings.getBoolean(SchemaSettings.GENERATION);
-        if (value != null && !settings.getList(CsvSourceSettings.FIELDS).isEmpty()) {
+        if (value != null && !settings.getList(DeclaredFields.FIELDS).isEmpty()) {
             throw new SettingException(
-                    CsvSourceSettings.FIELDS,
-                    "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
+                    DeclaredFields.FIELDS, "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
         }
         List<String> keyFields = settings.getList(CsvSourceSettings.KEY_FIELDS);
         List<String> generatedKey = settings.getList(SchemaSettings.GENERATED_KEY_FIELDS);
@@ -57,50 +55,27 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
 
     /** Returns the value's schema without its fields. */
     SchemaBuilder valueStruct() {
-        SchemaBuilder struct = SchemaBuilder.struct();
-        String name = value == null ? valueName : value.name();
-        if (name != null) {
-            struct.name(name);
-        }
-        if (value != null && value.version() != null) {
-            struct.version(value.version());
-        }
-        if (value != null && value.doc() != null) {
-            struct.doc(value.doc());
-        }
-        return struct;
+        return value == null
+                ? SchemaBuilder.struct().name(valueName)
+                : SchemaBuilder.struct()
+                        .name(value.name())
+                        .version(value.version())
+                        .doc(value.doc());
     }
 
     /** Returns the name of the type, as in {@code field.NAME.type}, that makes values for a field. */
     static String typeName(Field field) {
-        Schema schema = field.schema();
-        String logical = schema.name() == null ? "" : schema.name();
-        return switch (logical) {
-            case Decimal.LOGICAL_NAME -> "decimal(" + schema.parameters().get(Decimal.SCALE_FIELD) + ")";
-            case Date.LOGICAL_NAME -> "date";
-            case Time.LOGICAL_NAME -> "time";
-            case Timestamp.LOGICAL_NAME -> "timestamp";
-            default -> {
-                if (!schema.type().isPrimitive()) {
-                    throw new SettingException(
-                            SchemaSettings.VALUE_SCHEMA,
-                            "field '" + field.name() + "' is of type " + schema.type()
-                                    + ", which a column can't hold; fields with field.NAME.type can be lists or json");
-                }
-                yield schema.type().getName();
-            }
-        };
+        if (!field.schema().type().isPrimitive()) {
+            throw new SettingException(
+                    SchemaSettings.VALUE_SCHEMA,
+                    "field '" + field.name() + "' is of type " + field.schema().type()
+                            + ", which a column can't hold; fields with field.NAME.type can be lists or json");
+        }
+        return TypeNames.ofConnect(field.schema());
     }
 
     private static @Nullable Schema schema(AbstractConfig settings, String setting) {
         String json = settings.getString(setting);
-        if (json == null || json.isBlank()) {
-            return null;
-        }
-        try {
-            return SchemaJson.struct(json);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(setting, String.valueOf(e.getMessage()));
-        }
+        return json == null || json.isBlank() ? null : SettingValues.read(setting, () -> SchemaJson.struct(json));
     }
 }

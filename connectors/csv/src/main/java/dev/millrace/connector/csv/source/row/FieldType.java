@@ -1,8 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
-import dev.millrace.connector.storage.text.TimeFormat;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
@@ -11,32 +9,31 @@ import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Conversions;
 import dev.millrace.rows.value.JsonReader;
+import dev.millrace.rows.value.NumberSymbols;
+import dev.millrace.rows.value.TimeFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A field's type: a Connect schema and a parser for its values.
  *
  * @param name as in the setting
- * @param builder creates a schema that is not optional
  * @param usual gives the same values as the parser, for the cells that it reads
  */
-public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse parse, UsualCells usual) {
+public record FieldType(String name, Schema schema, Parse parse, UsualCells usual) {
 
     /** Unchanged text. */
     public static final FieldType STRING =
-            new FieldType("string", SchemaBuilder::string, (schema, text) -> text, UsualCells.NONE);
+            new FieldType("string", Schema.STRING_SCHEMA, (schema, text) -> text, UsualCells.NONE);
 
     /** Converts text to a value of a schema, or to an {@link Inexact} one. */
     @FunctionalInterface
     public interface Parse {
-        Object value(Schema schema, String text) throws MalformedRowException, ValueException;
+        Object value(Schema schema, String text) throws ValueException;
     }
 
     /**
@@ -49,9 +46,8 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
      */
     public static FieldType of(String name, @Nullable TimeFormat time, NumberSymbols symbols) {
         String type = normal(name);
-        Parse parse = parser(type, time, symbols);
-        UsualCells usual = UsualCells.of(type, TypeNames.builder(type), time, symbols);
-        return type.equals(STRING.name) ? STRING : new FieldType(type, () -> TypeNames.builder(type), parse, usual);
+        Schema schema = TypeNames.builder(type).build();
+        return new FieldType(type, schema, parser(type, time, symbols), UsualCells.of(type, schema, time, symbols));
     }
 
     /** Returns whether values of a type, or its elements, have a date. */
@@ -66,7 +62,7 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
     private static Parse parser(String name, @Nullable TimeFormat time, NumberSymbols symbols) {
         ValueType type = ConnectTypes.valueType(TypeNames.builder(name));
         if (name.matches("\\[+json]+")) { // Its documents are embedded, so a text among them is a document too.
-            return (schema, text) -> Objects.requireNonNull(ConnectValues.toConnect(schema, text));
+            return FieldType::exact;
         }
         if (type == ValueType.ARRAY) {
             Parse elements = parser(name.substring(1, name.length() - 1), time, NumberSymbols.PLAIN);
@@ -104,13 +100,12 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
     }
 
     /** Reads a JSON array. Each element is read like a cell. */
-    private static List<@Nullable Object> list(Parse elements, Schema schema, String text)
-            throws MalformedRowException, ValueException {
+    private static List<@Nullable Object> list(Parse elements, Schema schema, String text) throws ValueException {
         List<@Nullable Object> values = new ArrayList<>();
         for (Object element : Conversions.toList(text)) {
             Object value = element == null ? null : elements.value(schema, ValueText.COMPACT.of(null, element));
             if (value instanceof Inexact inexact) {
-                throw new MalformedRowException(inexact.loss());
+                throw new ValueException(inexact.loss());
             }
             values.add(value);
         }
@@ -132,38 +127,14 @@ public record FieldType(String name, Supplier<SchemaBuilder> builder, Parse pars
 
     /** Returns the type with the name, version and default of another schema. */
     public FieldType withSchema(Schema given) {
-        Schema own = schema(false);
-        return new FieldType(
-                name,
-                () -> {
-                    SchemaBuilder schema = SchemaBuilder.type(given.type());
-                    if (given.name() != null) {
-                        schema.name(given.name());
-                    }
-                    if (given.version() != null) {
-                        schema.version(given.version());
-                    }
-                    if (given.doc() != null) {
-                        schema.doc(given.doc());
-                    }
-                    if (given.parameters() != null) {
-                        schema.parameters(given.parameters());
-                    }
-                    if (given.defaultValue() != null) {
-                        schema.defaultValue(given.defaultValue());
-                    }
-                    return schema;
-                },
-                (schema, text) -> {
-                    Object value = parse.value(given.type() == Schema.Type.BYTES ? schema : own, text);
-                    return value instanceof Inexact inexact
-                            ? new Inexact(inexact.value(), inexact.loss(), null)
-                            : value;
-                },
-                usual);
+        Parse asGiven = (ofField, text) -> {
+            Object value = parse.value(given.type() == Schema.Type.BYTES ? ofField : schema, text);
+            return value instanceof Inexact inexact ? new Inexact(inexact.value(), inexact.loss(), null) : value;
+        };
+        return new FieldType(name, given, asGiven, usual);
     }
 
     Schema schema(boolean optional) {
-        return optional ? builder.get().optional().build() : builder.get().build();
+        return ConnectTypes.copy(schema, optional, schema.parameters());
     }
 }

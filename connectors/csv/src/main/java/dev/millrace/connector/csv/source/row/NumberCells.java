@@ -1,24 +1,22 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.infer.NumberTraits;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.NumberSymbols;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Schema;
 
 /** Reads numbers. */
-final class NumberCells implements FieldType.Parse {
+record NumberCells(String name, ValueType type, NumberSymbols symbols) implements FieldType.Parse {
 
     /** The most digits that an exponent may add. A few bytes such as 1e99999 must not become a huge value. */
     private static final int EXPONENT_MAX = 1000;
 
-    /** Floats tell all numbers apart that have at most this many characters, and no exponent. */
+    /** A float32 tells all numbers apart that have at most this many characters, and no exponent. */
     private static final int FLOAT32_LENGTH = 6;
-
-    private static final int FLOAT64_LENGTH = 15;
 
     /** Digits and the characters that separate them in some countries, without single points. */
     private static final Pattern GROUPED =
@@ -27,18 +25,8 @@ final class NumberCells implements FieldType.Parse {
     /** A currency, a per cent sign or a quote beside the digits. */
     private static final Pattern WITH_SIGN = Pattern.compile("[\\p{Sc}%'\"]+ ?[-+0-9.,]+|[-+0-9.,]+ ?[\\p{Sc}%'\"]+");
 
-    private final String name;
-    private final ValueType type;
-    private final NumberSymbols symbols;
-
-    NumberCells(String name, ValueType type, NumberSymbols symbols) {
-        this.name = name;
-        this.type = type;
-        this.symbols = symbols;
-    }
-
     @Override
-    public Object value(Schema schema, String text) throws MalformedRowException {
+    public Object value(Schema schema, String text) throws ValueException {
         try {
             return switch (type) {
                 case INT8 -> Byte.valueOf(symbols.wholePlain(text));
@@ -49,7 +37,7 @@ final class NumberCells implements FieldType.Parse {
                 default -> decimal(schema, symbols.plain(text));
             };
         } catch (NumberFormatException | ValueException e) {
-            throw new MalformedRowException("is no " + name + hint(text));
+            throw new ValueException("is no " + name + hint(text));
         }
     }
 
@@ -60,7 +48,8 @@ final class NumberCells implements FieldType.Parse {
         String plain = symbols.plain(text);
         boolean isSingle = type == ValueType.FLOAT32;
         Number nearest = isSingle ? (Number) Float.valueOf(plain) : (Number) Double.valueOf(plain);
-        if (plain.length() <= (isSingle ? FLOAT32_LENGTH : FLOAT64_LENGTH) && !hasExponent(plain)) {
+        if (plain.length() <= (isSingle ? FLOAT32_LENGTH : NumberTraits.FLOAT64_DIGITS)
+                && !NumberTraits.hasExponent(plain)) {
             return nearest;
         }
         try {
@@ -79,10 +68,6 @@ final class NumberCells implements FieldType.Parse {
             throw new NumberFormatException();
         }
         return FieldType.exact(schema, number);
-    }
-
-    static boolean hasExponent(String plain) {
-        return plain.indexOf('e') >= 0 || plain.indexOf('E') >= 0;
     }
 
     private static String hint(String text) {

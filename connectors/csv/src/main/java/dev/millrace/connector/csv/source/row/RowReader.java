@@ -33,12 +33,12 @@ public final class RowReader {
     private final CharsetDecoder strict;
     private final boolean keepsCarriageReturn;
     private final CRC32C crc = new CRC32C();
-    private final PlainCells plain;
+    private final RowCells cells;
 
     /** Whether the dialect splits rows by the rules of RFC 4180. */
     private final boolean isStandard;
 
-    /** The current row; null while that is only in {@link #plain}. */
+    /** The current row; null while that is only in {@link #cells}. */
     private @Nullable CsvRow parsed;
 
     /**
@@ -61,8 +61,8 @@ public final class RowReader {
         this.charset = isUtf16 ? StandardCharsets.UTF_8 : dialect.charset();
         ReadableByteChannel bytes = isUtf16 ? new Utf16Channel(channel, dialect.charset()) : channel;
         this.parser = new RowParser(dialect);
-        this.plain = new PlainCells(charset, parser);
-        this.scanner = new RowScanner(bytes, dialect, bufferBytes, rowBytesMax, offset, linesBefore, plain);
+        this.cells = new RowCells(charset, parser);
+        this.scanner = new RowScanner(bytes, dialect, bufferBytes, rowBytesMax, offset, linesBefore, cells);
         this.isStandard = dialect.quote() != CsvDialect.NONE
                 && dialect.escape() == CsvDialect.NONE
                 && Set.of(CsvDialect.Leniency.RESTORE_FORMULAS, CsvDialect.Leniency.SKIP_NULL_ROWS)
@@ -113,15 +113,12 @@ public final class RowReader {
 
     /** Returns the current row. */
     public CsvRow row() {
-        return parsed != null ? parsed : new CsvRow.Parsed(scanner.offset(), scanner.line(), text(), plain.texts());
+        return parsed != null ? parsed : new CsvRow.Parsed(scanner.offset(), scanner.line(), text(), cells.texts());
     }
 
     /** Returns the cells of the current row, which are valid until the reader moves; null for a malformed row. */
-    public @Nullable Cells cells() {
-        if (parsed == null) {
-            return plain;
-        }
-        return parsed instanceof CsvRow.Parsed row ? Cells.of(row.columns()) : null;
+    public @Nullable RowCells cells() {
+        return parsed instanceof CsvRow.Malformed ? null : cells;
     }
 
     /** Returns the first line of the current row, counted from 1. */
@@ -156,6 +153,7 @@ public final class RowReader {
                     int last = columns.length - 1;
                     columns[last] = (columns[last] == null ? "" : columns[last]) + '\r';
                 }
+                cells.set(columns);
                 return new CsvRow.Parsed(scanner.offset(), scanner.line(), text, columns);
             } catch (MalformedRowException e) {
                 problem = e.reason();

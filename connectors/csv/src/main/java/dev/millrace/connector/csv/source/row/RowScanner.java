@@ -32,7 +32,7 @@ final class RowScanner {
     private final int escape;
     private final int rowBytesMax;
     private final boolean countsUtf16;
-    private final PlainCells cells;
+    private final RowCells cells;
     private final LineSearch lines;
     /** Bytes that can be more than a character of a cell, outside and inside quotes. */
     private final boolean[] endsPlainRun;
@@ -87,7 +87,7 @@ final class RowScanner {
             int rowBytesMax,
             long offset,
             long linesBefore,
-            PlainCells cells) {
+            RowCells cells) {
         this.channel = channel;
         this.cells = cells;
         this.lines = new LineSearch(dialect);

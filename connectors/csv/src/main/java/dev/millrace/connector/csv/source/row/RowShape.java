@@ -105,8 +105,10 @@ public final class RowShape {
     }
 
     /** The record's value; its key and time are made from it. */
-    public Struct value(Cells cells, ColumnWarnings warnings) throws MalformedRowException {
-        Cells row = cells.count() == columnCount ? cells : Cells.of(fitted(cells.texts()));
+    public Struct value(RowCells row, ColumnWarnings warnings) throws MalformedRowException {
+        if (row.count() != columnCount) {
+            row.set(fitted(row.texts()));
+        }
         Struct value = new Struct(valueSchema);
         for (int i = 0; i < fields.length; i++) {
             Object fieldValue = fieldValue(i, row, warnings);
@@ -117,7 +119,7 @@ public final class RowShape {
         return value;
     }
 
-    private @Nullable Object fieldValue(int field, Cells row, ColumnWarnings warnings) throws MalformedRowException {
+    private @Nullable Object fieldValue(int field, RowCells row, ColumnWarnings warnings) throws MalformedRowException {
         int column = columns[field];
         if (column < 0 || row.isNull(column, nullText)) {
             return converted(field, null, warnings);

@@ -8,7 +8,6 @@ import java.nio.channels.Channels;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -76,7 +75,7 @@ public record TableSearch(
                     "line " + line + " names only some of the columns: when it is a title, set" + " csv.skip.lines="
                             + line + "; when it is the header, set csv.skip.lines=" + (line - 1));
         }
-        return new TableStart(best.separator(), above, Map.of(), best.isPadded());
+        return new TableStart(best.separator(), above, best.isPadded());
     }
 
     /** Returns the start for a file that was read before: the earlier result, unless the settings override it. */
@@ -84,7 +83,6 @@ public record TableSearch(
         return new TableStart(
                 isSeparatorGiven ? dialect.separator() : found.separator(),
                 linesAbove == null ? found.linesAbove() : linesAbove,
-                found.types(),
                 found.isPadded());
     }
 

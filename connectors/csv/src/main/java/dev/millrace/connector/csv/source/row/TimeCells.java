@@ -1,11 +1,10 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.TimeFormat;
-import dev.millrace.connector.storage.text.WrittenTime;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.TimeFormat;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
+import dev.millrace.rows.value.WrittenTime;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -27,7 +26,7 @@ final class TimeCells {
     private TimeCells() {}
 
     /** Reads the day that is written: another zone could change it. */
-    static Object date(TimeFormat format, Schema schema, String text) throws MalformedRowException, ValueException {
+    static Object date(TimeFormat format, Schema schema, String text) throws ValueException {
         LocalDateTime local = format.read(text).local();
         Object date = FieldType.exact(schema, local.toLocalDate());
         return local.toLocalTime().equals(LocalTime.MIDNIGHT)
@@ -36,15 +35,14 @@ final class TimeCells {
     }
 
     /** Reads a moment as Connect's timestamp, or as its number of milliseconds. */
-    static Object milliseconds(TimeFormat format, boolean asNumber, String text)
-            throws MalformedRowException, ValueException {
+    static Object milliseconds(TimeFormat format, boolean asNumber, String text) throws ValueException {
         WrittenTime time = format.read(text);
         Instant instant = format.instant(time);
         long epochMs;
         try {
             epochMs = instant.toEpochMilli();
         } catch (ArithmeticException e) {
-            throw new MalformedRowException("is beyond the range of timestamps");
+            throw new ValueException("is beyond the range of timestamps");
         }
         int nanos = instant.get(ChronoField.NANO_OF_SECOND);
         Object value = asNumber ? (Object) epochMs : new Date(epochMs);
@@ -54,31 +52,30 @@ final class TimeCells {
     }
 
     /** Reads a timestamp with microseconds or nanoseconds. */
-    static Object timestamp(TimeFormat format, boolean isLocal, Schema schema, String text)
-            throws MalformedRowException, ValueException {
+    static Object timestamp(TimeFormat format, boolean isLocal, Schema schema, String text) throws ValueException {
         if (Times.isInfinite(text)) {
             return FieldType.exact(schema, text);
         }
         WrittenTime time = format.read(text);
         if (time.isCut()) {
-            throw new MalformedRowException("has more than 9 digits after the second");
+            throw new ValueException("has more than 9 digits after the second");
         }
         // Debezium ends local times in Z.
         if (isLocal && time.zone() != null && !time.zone().equals(ZoneOffset.UTC)) {
-            throw new MalformedRowException("has a time zone, which a local timestamp lacks");
+            throw new ValueException("has a time zone, which a local timestamp lacks");
         }
         return FieldType.exact(schema, isLocal ? time.local() : format.instant(time));
     }
 
     /** Reads a time of day as Connect's time. */
-    static Object timeInMilliseconds(Schema schema, String text) throws MalformedRowException, ValueException {
+    static Object timeInMilliseconds(Schema schema, String text) throws ValueException {
         LocalTime time = timeOfDay(text);
         int nanos = time.get(ChronoField.NANO_OF_SECOND);
         Object value = FieldType.exact(schema, time.truncatedTo(ChronoUnit.MILLIS));
         return nanos % NANOS_PER_MS == 0 ? value : new Inexact(value, CUT, finer("time", nanos));
     }
 
-    static LocalTime timeOfDay(String text) throws MalformedRowException, ValueException {
+    static LocalTime timeOfDay(String text) throws ValueException {
         Temporal time = TimeText.parse(text);
         if (time instanceof OffsetTime zoned && zoned.getOffset().equals(ZoneOffset.UTC)) {
             return zoned.toLocalTime();
@@ -86,7 +83,7 @@ final class TimeCells {
         if (time instanceof LocalTime local) {
             return local;
         }
-        throw new MalformedRowException("is no time of the day as 10:15 or 10:15:30");
+        throw new ValueException("is no time of the day as 10:15 or 10:15:30");
     }
 
     private static String finer(String type, int nanos) {

@@ -1,8 +1,11 @@
 package dev.millrace.connector.csv.source.row;
 
-import dev.millrace.connector.storage.text.NumberSymbols;
-import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.infer.NumberTraits;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Dates;
+import dev.millrace.rows.value.NumberSymbols;
+import dev.millrace.rows.value.TimeFormat;
 import dev.millrace.rows.value.UsualText;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -12,71 +15,37 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.Date;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the cells that are {@link UsualText} to their field's values. These need none of the checks of a {@link FieldType} or a
- * {@link FoundType}, which read all other cells. Immutable.
+ * Converts the cells that are {@link UsualText} to their field's values. These need none of the checks of a {@link FieldType} or of
+ * {@link FoundCells}, which read all other cells. Immutable.
  */
 @SuppressWarnings("JavaUtilDate") // Connect's logical types are java.util.Date by contract.
-public final class UsualCells {
+public record UsualCells(ValueType kind, char point, int scale, ZoneOffset offset) {
 
-    static final UsualCells NONE = new UsualCells(Kind.NONE, '.', 0, ZoneOffset.UTC);
+    static final UsualCells NONE = new UsualCells(ValueType.STRING, '.', 0, ZoneOffset.UTC);
 
     private static final int NANOS_PER_MS = 1_000_000;
 
-    private enum Kind {
-        NONE,
-        INT32,
-        INT64,
-        FLOAT64,
-        DECIMAL,
-        DATE,
-        TIMESTAMP
-    }
-
-    private final Kind kind;
-    private final char point;
-    private final int scale;
-    private final ZoneOffset offset;
-
-    private UsualCells(Kind kind, char point, int scale, ZoneOffset offset) {
-        this.kind = kind;
-        this.point = point;
-        this.scale = scale;
-        this.offset = offset;
-    }
-
     /** Returns the reader for the arguments of {@link FieldType#of}, and that type's schema. */
     static UsualCells of(String type, Schema schema, @Nullable TimeFormat time, NumberSymbols symbols) {
-        if (time != null) {
-            ZoneOffset offset = time.offsetOfIsoTimes();
-            Kind kind = type.equals("date") ? Kind.DATE : type.equals("timestamp") ? Kind.TIMESTAMP : Kind.NONE;
-            return offset == null ? NONE : new UsualCells(kind, '.', 0, offset);
-        }
-        if (Decimal.LOGICAL_NAME.equals(schema.name())) {
-            int scale = Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD));
-            return new UsualCells(Kind.DECIMAL, symbols.decimal(), scale, ZoneOffset.UTC);
-        }
-        Kind kind =
-                switch (type) {
-                    case "int32" -> Kind.INT32;
-                    case "int64" -> Kind.INT64;
-                    case "float64" -> Kind.FLOAT64;
-                    default -> Kind.NONE;
-                };
-        return new UsualCells(kind, symbols.decimal(), 0, ZoneOffset.UTC);
+        ZoneOffset offset = time == null ? ZoneOffset.UTC : time.offsetOfIsoTimes();
+        return offset != null && type.matches(time == null ? "int32|int64|float64|decimal\\(.*" : "date|timestamp")
+                ? new UsualCells(ConnectTypes.valueType(schema), symbols.decimal(), ConnectTypes.scale(schema), offset)
+                : NONE;
     }
 
     /** Returns the value of a cell; null if that has another form. */
     @Nullable
     Object value(byte[] bytes, int start, int end) {
-        if (kind == Kind.NONE || start == end) {
+        if (kind == ValueType.STRING || start == end) {
             return null;
         }
-        return kind == Kind.DATE || kind == Kind.TIMESTAMP ? time(bytes, start, end) : number(bytes, start, end);
+        return kind == ValueType.DATE || kind == ValueType.TIMESTAMP
+                ? time(bytes, start, end)
+                : number(bytes, start, end);
     }
 
     private @Nullable Object number(byte[] bytes, int start, int end) {
@@ -84,17 +53,17 @@ public final class UsualCells {
         if (number == null) {
             return null;
         }
-        if (kind == Kind.DECIMAL) {
+        if (kind == ValueType.DECIMAL) {
             return number.scale() > scale ? null : number.setScale(scale);
         }
-        if (kind == Kind.FLOAT64) {
-            return end - start > FoundType.DOUBLE_DIGITS ? null : Double.valueOf(number.doubleValue());
+        if (kind == ValueType.FLOAT64) {
+            return end - start > NumberTraits.FLOAT64_DIGITS ? null : Double.valueOf(number.doubleValue());
         }
         if (number.scale() > 0) {
             return null;
         }
         long whole = number.longValue();
-        if (kind == Kind.INT64) {
+        if (kind == ValueType.INT64) {
             return whole;
         }
         return whole == (int) whole ? Integer.valueOf((int) whole) : null;
@@ -102,7 +71,7 @@ public final class UsualCells {
 
     private @Nullable Date time(byte[] bytes, int start, int end) {
         Temporal time = UsualText.time(bytes, start, end);
-        if (kind == Kind.DATE) {
+        if (kind == ValueType.DATE) {
             return time instanceof LocalDate day ? new Date(day.toEpochDay() * Dates.DAY_MS) : null;
         }
         if (time instanceof LocalDateTime local) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
+import dev.millrace.rows.value.NumberSymbols;
 import java.math.BigDecimal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -77,7 +77,8 @@ class RowReaderPropertyTest {
         var commons = new RowParser(dialect);
         var reader = new RowReader(new Chunks(text.getBytes(dialect.charset()), portion), dialect, 1, ROW_MAX, 0, 0);
         while (reader.advance(true)) {
-            if (reader.cells() instanceof PlainCells cells) {
+            RowCells cells = reader.cells();
+            if (cells != null) {
                 assertThat(cells.texts()).isEqualTo(commons.parse(reader.row().text()));
             }
         }

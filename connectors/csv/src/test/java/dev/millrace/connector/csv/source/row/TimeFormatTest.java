@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
-import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.rows.value.NumberSymbols;
+import dev.millrace.rows.value.TimeFormat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

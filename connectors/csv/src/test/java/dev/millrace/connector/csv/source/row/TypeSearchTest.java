@@ -3,9 +3,10 @@ package dev.millrace.connector.csv.source.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
+import dev.millrace.rows.infer.FoundType;
+import dev.millrace.rows.infer.TypeSearch;
+import dev.millrace.rows.value.NumberSymbols;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ class TypeSearchTest {
     void finds_the_same_type_when_it_passes_over_numbers_of_a_known_layout() {
         Random random = new Random(1);
         var german = new NumberSymbols(',', '.');
-        var parser = new RowParser(CsvDialect.RFC_4180);
         String[] wholes = {
             "0", "7", "-0", "-3", "10", "12", "07", "-07", "120", "007", "999999999", "100000000", "9007199254740993"
         };
@@ -47,10 +47,8 @@ class TypeSearchTest {
             for (int row = 0; row < 6; row++) {
                 fraction = row == 0 || random.nextInt(4) == 0 ? fractions[random.nextInt(fractions.length)] : fraction;
                 cells.add(wholes[random.nextInt(wholes.length)] + fraction);
-                var plain = new PlainCells(StandardCharsets.UTF_8, parser);
-                plain.begin(("," + cells.get(row)).getBytes(StandardCharsets.UTF_8));
-                plain.add(1, plain.bytes().length, false);
-                if (!passing.addIfFamiliar(plain, 0)) {
+                byte[] bytes = ("," + cells.get(row)).getBytes(StandardCharsets.UTF_8);
+                if (!passing.addIfFamiliar(bytes, 1, bytes.length)) {
                     passing.add(cells.get(row));
                 }
                 reading.add(cells.get(row));
@@ -143,7 +141,7 @@ class TypeSearchTest {
 
     @Test
     void makes_types_that_refuse_what_they_would_change() throws MalformedRowException {
-        FieldType whole = FoundType.WHOLE.fieldType("id", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
+        FieldType whole = FoundCells.type(FoundType.WHOLE, "id", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
         assertThat(whole.value(whole.schema(false), "12")).isEqualTo(12L);
         assertThat(whole.value(whole.schema(false), "12.0"))
                 .isInstanceOfSatisfying(
@@ -180,7 +178,7 @@ class TypeSearchTest {
             timestamp(6) ; warned    ; infinity
             """)
     void says_so_if_a_later_value_would_be_another_in_the_first_rows(String found, String outcome, String values) {
-        FieldType type = FoundType.parse(found).fieldType("c", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
+        FieldType type = FoundCells.type(FoundType.parse(found), "c", ZoneOffset.UTC, NumberSymbols.PLAIN, false);
         for (String text : values.split("\\|")) {
             String result;
             try {

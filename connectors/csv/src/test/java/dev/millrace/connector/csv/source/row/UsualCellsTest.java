@@ -3,8 +3,9 @@ package dev.millrace.connector.csv.source.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.storage.text.MalformedRowException;
-import dev.millrace.connector.storage.text.NumberSymbols;
-import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.rows.infer.FoundType;
+import dev.millrace.rows.value.NumberSymbols;
+import dev.millrace.rows.value.TimeFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -27,7 +28,7 @@ class UsualCellsTest {
             compare(FieldType.of(name, null, symbols), UsualCellsTest::number);
             if (new FoundType(name, null).isNumber()) {
                 compare(
-                        new FoundType(name, null).fieldType("a", ZoneOffset.UTC, symbols, false),
+                        FoundCells.type(new FoundType(name, null), "a", ZoneOffset.UTC, symbols, false),
                         UsualCellsTest::number);
             }
         }
@@ -40,7 +41,9 @@ class UsualCellsTest {
             compare(
                     FieldType.of(name, TimeFormat.of(TimeFormat.ISO_8601, zone), NumberSymbols.PLAIN),
                     UsualCellsTest::time);
-            compare(new FoundType(name, null).fieldType("a", zone, NumberSymbols.PLAIN, false), UsualCellsTest::time);
+            compare(
+                    FoundCells.type(new FoundType(name, null), "a", zone, NumberSymbols.PLAIN, false),
+                    UsualCellsTest::time);
         }
     }
 

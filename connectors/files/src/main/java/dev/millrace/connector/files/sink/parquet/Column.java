@@ -151,13 +151,13 @@ abstract sealed class Column {
                             yield Binary.fromConstantByteBuffer(ByteBuffer.wrap(bytes));
                         }
                     };
-            Object value = loaded.toConnect().of(raw);
+            Object value = loaded.toConnect().apply(raw);
             return loaded.schema().name() == null ? value : ConnectValues.toJava(loaded.schema(), value);
         }
 
         @Override
         void encodeValue(Object value, RowBuffer row) throws ValueException {
-            Object raw = stored.toParquet().of(value);
+            Object raw = stored.toParquet().apply(value);
             switch (stored.physical()) {
                 case BOOLEAN -> row.write((Boolean) raw ? 1 : 0);
                 case INT32 -> row.room(Integer.BYTES).putInt(((Number) raw).intValue());

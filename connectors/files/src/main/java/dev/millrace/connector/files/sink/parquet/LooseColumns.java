@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LooseColumns {
 
     private static final int COLUMNS_MAX = 5000;
-    private static final Schema JSON = TypeNames.builder("json").optional().build();
+    private static final Schema JSON = TypeNames.optional("json");
     private static final JsonWriter DOCUMENTS = new JsonWriter(ValueText.COMPACT);
 
     private LooseColumns() {}

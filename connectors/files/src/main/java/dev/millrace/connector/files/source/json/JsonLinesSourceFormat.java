@@ -10,6 +10,7 @@ import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -66,7 +67,7 @@ public final class JsonLinesSourceFormat implements SourceFormat {
 
     @Override
     public @Nullable RecordShape describe(List<Location> files) throws IOException {
-        Schema widest = schema.ofInput();
+        Schema widest = schema.decoder().schema();
         for (Location file : hasFolderFields() ? files : List.<Location>of()) {
             widest = FolderColumns.extend(widest, FolderFields.of(file).keySet());
         }
@@ -85,6 +86,6 @@ public final class JsonLinesSourceFormat implements SourceFormat {
     /** Any field may come later, so only the charset can be wrong. */
     @Override
     public void check(SourceFile file) {
-        JsonFiles.encoding(file);
+        file.encoding(StandardCharsets.UTF_8);
     }
 }

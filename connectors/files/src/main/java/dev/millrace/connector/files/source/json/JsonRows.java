@@ -51,7 +51,7 @@ final class JsonRows implements RowCursor {
     JsonRows(SourceFile file, JsonSettings settings, @Nullable TopicSchema schema, @Nullable FilePosition position)
             throws IOException {
         this.path = file.path();
-        this.frames = JsonFiles.frames(file, settings, position == null ? null : framePosition(position));
+        this.frames = settings.frames(file, position == null ? null : framePosition(position));
         this.schema = schema;
         this.ranges = settings.files().ranges();
         this.folders =
@@ -93,10 +93,10 @@ final class JsonRows implements RowCursor {
         types.extend(path, record);
         // A survey reads a compressed file from its beginning. Doubled distances keep the sum linear.
         if (offset() >= nextSurveyOffset) {
-            types.extend(path, frames.position());
+            types.survey(List.of(path), frames.position());
             nextSurveyOffset = 2 * offset() + 1;
         }
-        return types.decodeExtended(record);
+        return Objects.requireNonNull(types.decode(record), "the types hold each record that they have observed");
     }
 
     private Frame frame() {

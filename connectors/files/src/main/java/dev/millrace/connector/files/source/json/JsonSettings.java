@@ -1,30 +1,33 @@
 package dev.millrace.connector.files.source.json;
 
 import dev.millrace.connector.files.source.RecordKey;
-import dev.millrace.connector.files.source.json.type.DeclaredType;
-import dev.millrace.connector.files.source.json.type.RecordDecoder;
-import dev.millrace.connector.files.source.json.type.SelectedFields;
-import dev.millrace.connector.files.source.json.type.TypeRules;
+import dev.millrace.connector.files.source.json.frame.FramePosition;
+import dev.millrace.connector.files.source.json.frame.FrameReader;
+import dev.millrace.connector.files.source.json.frame.RecordFrames;
+import dev.millrace.connector.storage.source.config.DeclaredFields;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.MalformedRows;
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.format.KeyShape;
-import dev.millrace.connector.storage.text.TimeFormat;
+import dev.millrace.connector.storage.source.format.SourceFile;
+import dev.millrace.connector.storage.text.FileEncoding;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.document.DeclaredType;
+import dev.millrace.rows.connect.document.RecordDecoder;
+import dev.millrace.rows.connect.document.SelectedFields;
+import dev.millrace.rows.connect.document.TypeRules;
+import dev.millrace.rows.value.TimeFormat;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
@@ -34,29 +37,35 @@ import org.jspecify.annotations.Nullable;
 /** The settings of the JSON Lines source, with the names of the CSV source. Immutable. */
 public final class JsonSettings {
 
-    private static final String FIELDS = "fields";
     private static final String RECORDS_FIELD = "json.records.field";
     private static final String STRUCT_FIELDS = "json.struct.fields";
     private static final String MIXED_VALUES = "json.mixed.values";
     private static final String ROW_MAX_BYTES = "row.max.bytes";
-    private static final Pattern OF_FIELD = Pattern.compile("(?s)field\\.(.+)\\.(type|format|path|optional|default)");
 
     private final AbstractConfig settings;
     private final SourceConfig files;
+    private final DeclaredFields fields;
     private final Map<String, DeclaredType> declared = new HashMap<>();
 
     JsonSettings(Map<String, String> given) {
         settings = new AbstractConfig(definition(given), given, false);
         files = new SourceConfig(settings);
-        given.keySet().stream().filter(key -> key.startsWith("field.")).forEach(this::requireUsed);
-        fieldNames(given).forEach(name -> declared.put(name, type("field." + name + ".")));
+        fields = new DeclaredFields(settings, List.of("type", "format", "path", "optional", "default"));
+        DeclaredFields.forEachSetting(given.keySet(), (key, name) -> {
+            if (fields.listed().isEmpty() && !key.endsWith(".type") && !key.endsWith(".format")) {
+                throw new SettingException(key, "add '" + name + "' to fields, which lists all fields to read");
+            }
+        });
+        for (String name : DeclaredFields.names(given)) {
+            declared.put(name, SettingValues.read(DeclaredFields.key(name, "type"), () -> type(name)));
+        }
     }
 
     /** Returns the settings, with those of each field that a config names. */
     public static ConfigDef definition(Map<String, String> given) {
         ConfigDef definition = RecordKey.define(FileSettings.definition("(?i).*\\.(jsonl|ndjson|json)(\\.gz|\\.zst)?"))
                 .define(
-                        FIELDS,
+                        DeclaredFields.FIELDS,
                         ConfigDef.Type.LIST,
                         List.of(),
                         Importance.MEDIUM,
@@ -87,7 +96,7 @@ public final class JsonSettings {
                         ConfigDef.Range.between(2, 1 << 28),
                         Importance.LOW,
                         "The largest size of a record in bytes. A longer one is malformed.");
-        for (String name : fieldNames(given)) {
+        for (String name : DeclaredFields.names(given)) {
             String prefix = "field." + name + ".";
             definition
                     .define(
@@ -124,68 +133,23 @@ public final class JsonSettings {
         return definition;
     }
 
-    private static Set<String> fieldNames(Map<String, String> given) {
-        return Stream.concat(
-                        Stream.of(Objects.toString(given.get(FIELDS), "").split(","))
-                                .map(String::strip),
-                        given.keySet().stream()
-                                .map(OF_FIELD::matcher)
-                                .filter(Matcher::matches)
-                                .map(key -> key.group(1)))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private void requireUsed(String key) {
-        Matcher parts = OF_FIELD.matcher(key);
-        if (!parts.matches()) {
-            throw new SettingException(
-                    key, "unknown; a field has the settings type, format, path, optional and default");
-        }
-        List<String> selected = settings.getList(FIELDS);
-        if (selected.isEmpty() ? !parts.group(2).matches("type|format") : !selected.contains(parts.group(1))) {
-            throw new SettingException(key, "add '" + parts.group(1) + "' to fields, which lists all fields to read");
-        }
-    }
-
-    private DeclaredType type(String prefix) {
-        TimeFormat time = format(prefix + "format");
-        String name =
-                Objects.requireNonNullElse(settings.getString(prefix + "type"), time == null ? "string" : "timestamp");
-        try {
-            SchemaBuilder schema = TypeNames.builder(name.toLowerCase(Locale.ROOT));
-            return new DeclaredType(
-                    (settings.getBoolean(prefix + "optional") ? schema.optional() : schema).build(), time);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(prefix + "type", String.valueOf(e.getMessage()));
-        }
-    }
-
-    private @Nullable TimeFormat format(String setting) {
-        String formats = settings.getString(setting);
-        try {
-            return formats == null ? null : TimeFormat.firstOf(TimeFormat.split(formats), ZoneOffset.UTC);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(
-                    setting, "is neither epoch-ms, epoch-s, snowflake, iso-8601 nor a pattern: " + e.getMessage());
-        }
+    private DeclaredType type(String field) {
+        TimeFormat time = fields.format(field, ZoneOffset.UTC);
+        String name = Objects.requireNonNullElse(fields.text(field, "type"), time == null ? "string" : "timestamp");
+        SchemaBuilder schema = TypeNames.builder(name.toLowerCase(Locale.ROOT));
+        return new DeclaredType((fields.isOptional(field, true) ? schema.optional() : schema).build(), time);
     }
 
     /** Returns null if all fields are read. */
     @Nullable
     RecordDecoder selectedFields() {
-        List<SelectedFields.Selection> selections = settings.getList(FIELDS).stream()
-                .distinct()
-                .map(this::selection)
-                .toList();
+        List<SelectedFields.Selection> selections =
+                fields.listed().stream().distinct().map(this::selection).toList();
         return selections.isEmpty() ? null : new SelectedFields(selections);
     }
 
     private SelectedFields.Selection selection(String name) {
-        DeclaredType type = declared.get(name);
-        if (type == null) {
-            throw new SettingException(FIELDS, "a name is missing before or after a comma");
-        }
+        DeclaredType type = Objects.requireNonNull(declared.get(name));
         List<String> paths = settings.getList("field." + name + ".path");
         String fallback = settings.getString("field." + name + ".default");
         try {
@@ -218,12 +182,15 @@ public final class JsonSettings {
         return RecordKey.of(settings);
     }
 
-    int rowBytesMax() {
-        return settings.getInt(ROW_MAX_BYTES);
-    }
-
-    @Nullable
-    String recordsField() {
-        return settings.getString(RECORDS_FIELD);
+    /** Opens the records of a file from a position, or from its beginning if that is null. */
+    RecordFrames frames(SourceFile file, @Nullable FramePosition position) throws IOException {
+        FileEncoding encoding = file.encoding(StandardCharsets.UTF_8);
+        FramePosition from = position == null ? new FramePosition(encoding.textOffset(), 0, false, 0) : position;
+        var rules = new FrameReader.Rules(
+                settings.getInt(ROW_MAX_BYTES),
+                file.endIsFinal(),
+                files.onMalformedRow() != MalformedRows.FAIL,
+                settings.getString(RECORDS_FIELD));
+        return new RecordFrames(new FrameReader(file.bytes().from(from.offset()), encoding.charset(), from, rules));
     }
 }

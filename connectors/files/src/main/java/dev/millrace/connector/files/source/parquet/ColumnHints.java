@@ -7,6 +7,8 @@ import dev.millrace.connector.files.parquet.TimeTypes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.WiderTypes.Mark;
+import dev.millrace.rows.infer.NumberTraits;
+import dev.millrace.rows.infer.Traits;
 import dev.millrace.rows.type.LogicalType;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -34,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class ColumnHints {
     /** These versions name the folder of null {@code NULL}. */
     private static final Pattern OLDER_DUCKDB = Pattern.compile("DuckDB(?! version v(1\\.([5-9]|\\d\\d)|[2-9])).*");
-
-    private static final long FLOAT64_WHOLE_MAX = 1L << 53;
 
     private final String writer;
     private final Map<String, String> entries;
@@ -80,7 +80,7 @@ final class ColumnHints {
         }
         if (ends.stream()
                 .anyMatch(end ->
-                        end instanceof Long number && (number > FLOAT64_WHOLE_MAX || number < -FLOAT64_WHOLE_MAX))) {
+                        end instanceof Long number && Traits.hasAny(NumberTraits.of(number), Traits.BEYOND_FLOAT64))) {
             withLargeNumbers.add(path);
         }
         if (ends.stream()

@@ -5,20 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connector.files.source.RecordKey;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.source.config.SourceConfig;
-import dev.millrace.connector.storage.source.format.FileSample;
+import dev.millrace.connector.storage.source.format.FileSurvey;
 import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.source.format.RowCursor;
 import dev.millrace.connector.storage.source.format.SourceFile;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
-import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -94,16 +92,7 @@ public final class ParquetSourceFormat implements SourceFormat {
     }
 
     private void survey(List<Location> files) throws UnavailableException {
-        for (Location path : FileSample.of(files)) {
-            try (SourceFile file = SourceFile.open(path, config)) {
-                readFooter(file, table);
-            } catch (UnavailableException e) {
-                throw e;
-            } catch (IOException | KafkaException e) {
-                // The task reports it when it reaches the file.
-                LOG.debug("can't look for types: file={} error={}", path, e.toString());
-            }
-        }
+        FileSurvey.of(FileSurvey.sample(files), config, (file, survey) -> readFooter(file, table));
     }
 
     @Override
@@ -129,12 +118,7 @@ public final class ParquetSourceFormat implements SourceFormat {
                 .orElseThrow(() -> new ConnectException(path + " is compressed as a whole; uncompress it"));
         if (size >= FILE_BYTES_MIN && textAt(file, size - MAGIC.length()).equals(MAGIC)) {
             return new ParquetRows(
-                    path,
-                    new ParquetInput(file.bytes(), size),
-                    hasFolderFields() ? FolderFields.of(path) : Map.of(),
-                    types,
-                    config.ranges(),
-                    position);
+                    path, new ParquetInput(file.bytes(), size), folderFields(path), types, config.ranges(), position);
         }
         if (!MAGIC.startsWith(textAt(file, 0))) {
             throw new ConnectException(path + " is no Parquet file, or is encrypted; check its type");

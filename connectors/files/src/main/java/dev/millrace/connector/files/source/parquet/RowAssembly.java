@@ -1,8 +1,8 @@
 package dev.millrace.connector.files.source.parquet;
 
 import dev.millrace.connector.files.parquet.LoadedType;
-import dev.millrace.connector.files.source.NestedStructs;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.FieldSetter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -149,7 +149,7 @@ final class RowAssembly extends RecordMaterializer<Struct> {
         if (hasEntries && (isMap || annotation instanceof ListLogicalTypeAnnotation)) {
             return list(group, path + ".", isOptional, parent);
         }
-        return struct(group, path + ".", optional(NestedStructs.at(path), isOptional), List.of(), parent);
+        return struct(group, path + ".", optional(ConnectTypes.nestedStruct(path), isOptional), List.of(), parent);
     }
 
     /** All fields are optional, since other files of the topic may lack them. */

@@ -1,8 +1,8 @@
 package dev.millrace.connector.files.source.parquet;
 
-import dev.millrace.connector.files.parquet.Conversion;
 import dev.millrace.connector.files.parquet.LoadedType;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.value.Conversion;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.data.Schema;
@@ -32,7 +32,7 @@ final class ScalarConverter extends PrimitiveConverter {
 
     private @Nullable Object add(Object raw) {
         try {
-            Object value = conversion.of(raw);
+            Object value = conversion.apply(raw);
             parent.accept(value);
             return value;
         } catch (ValueException e) {

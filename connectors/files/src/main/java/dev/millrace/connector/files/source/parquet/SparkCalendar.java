@@ -53,7 +53,7 @@ final class SparkCalendar {
             return type;
         }
         return new LoadedType(schema, raw -> {
-            Object value = type.toConnect().of(raw);
+            Object value = type.toConnect().apply(raw);
             return mayBeOld(raw)
                     ? Objects.requireNonNull(
                             ConnectValues.toConnect(schema, meant(ConnectValues.toJava(schema, value))))

@@ -5,7 +5,6 @@ import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.WiderTypes;
@@ -36,7 +35,6 @@ final class TableTypes {
     private final KeyShape key;
     private final @Nullable String timestampField;
     private final Consumer<String> warnings;
-    private final Set<String> restored = new HashSet<>();
     private final Set<String> warned = new HashSet<>();
     private boolean keepsPlainNumbers;
 
@@ -55,12 +53,8 @@ final class TableTypes {
 
     void restore(Map<String, Object> stored) {
         keepsPlainNumbers |= !Boolean.TRUE.equals(stored.get(HAS_UNITS));
-        if (stored.get(TYPES) instanceof String text && restored.add(text)) {
-            try {
-                widen(TableDescription.parse(OffsetText.unpacked(text)).columns());
-            } catch (ValueException e) {
-                throw OffsetText.damaged(e);
-            }
+        if (stored.get(TYPES) instanceof String text) {
+            OffsetText.unpack(text, types -> widen(TableDescription.parse(types).columns()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.millrace.connector.storage.source.format;
 
 import dev.millrace.connector.storage.source.config.SourceConfig;
 import dev.millrace.connector.storage.source.offset.FilePosition;
+import dev.millrace.connector.storage.store.FolderFields;
 import dev.millrace.connector.storage.store.Location;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +31,12 @@ public interface SourceFormat {
         return config().hasFolderFields().orElse(false);
     }
 
-    /** Takes the {@linkplain RowCursor#formatState state} of each stored offset before any file is read, the latest first. */
+    /** Returns the fields that a file's folders add to its rows. */
+    default Map<String, @Nullable String> folderFields(Location file) {
+        return hasFolderFields() ? FolderFields.of(file) : Map.of();
+    }
+
+    /** Takes each distinct {@linkplain RowCursor#formatState state} of the stored offsets before any file is read, the latest first. */
     default void restore(Map<String, Object> formatState) {}
 
     /** Takes the files that the tasks of the connector are about to read. */
