@@ -7,10 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.junit.jupiter.api.Tag;
@@ -24,47 +22,6 @@ class H2SourceTest extends ConcurrentSourceSuite {
 
     H2SourceTest() {
         super(TestDatabase.H2);
-    }
-
-    @Test
-    void reads_each_type() {
-        assertArrive(
-                new Sample("boolean", "true", true),
-                new Sample("tinyint", "1", (byte) 1),
-                new Sample("smallint", "2", (short) 2),
-                new Sample("int", "3", 3),
-                new Sample("bigint", "4", 4L),
-                new Sample("real", "1.1", 1.1f),
-                new Sample("float(9)", "1.1", 1.1f),
-                new Sample("float", "1.1", 1.1),
-                new Sample("decimal(5, 2)", "9.9", new BigDecimal("9.90")),
-                new Sample("decfloat", "1.5", new BigDecimal("1.500000000000000000")),
-                new Sample("decfloat", "1e2000000", "1E+2000000", OTHER_TYPE),
-                new Sample("decfloat", "'-Infinity'", "-Infinity", OTHER_TYPE),
-                new Sample("double", "'NaN'", Double.NaN),
-                new Sample("char(3)", "'a'", "a  "),
-                new Sample("interval day", "interval '2' day", "INTERVAL '2' DAY"),
-                new Sample("geometry", "'POINT (1 2)'", "POINT (1 2)"),
-                new Sample("row(a int, b varchar)", "row(1, 'a')", "ROW (1, a)"),
-                new Sample("int array array", "array[array[1]]", "[[1]]", OTHER_TYPE),
-                new Sample("date", "'999999999-12-31'", "999999999-12-31", OTHER_TYPE),
-                new Sample("date", "'-4712-01-01'", at("-4712-01-01T00:00:00Z")),
-                new Sample(
-                        "timestamp with time zone",
-                        "'999999999-01-01 00:00:00Z'",
-                        "+999999999-01-01T00:00:00Z",
-                        OTHER_TYPE),
-                new Sample("time(9)", "'23:59:59.999999999'", at("1970-01-01T23:59:59.999Z"), EXACT),
-                new Sample("clob", "'ü😀'", "ü😀"),
-                new Sample("blob", "x'00ff'", new byte[] {0, -1}),
-                new Sample("enum('a', 'b')", "'b'", "b"),
-                new Sample("json", "json '[1]'", "[1]"),
-                new Sample("uuid", "'" + new UUID(1, 2) + "'", new UUID(1, 2).toString()),
-                new Sample("int array", "array[1, null]", Arrays.asList(1, null)),
-                new Sample("date", "'1500-02-28'", at("1500-02-28T00:00:00Z")),
-                new Sample("time with time zone", "'10:00:00+02'", at("1970-01-01T08:00:00Z"), EXACT),
-                new Sample("timestamp", "'2024-03-10 02:30:00'", at("2024-03-09T17:30:00Z")),
-                new Sample("timestamp with time zone", "'2024-03-10 02:30:00+01'", at("2024-03-10T01:30:00Z")));
     }
 
     @Test

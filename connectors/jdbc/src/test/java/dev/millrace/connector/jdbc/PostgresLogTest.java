@@ -172,9 +172,9 @@ class PostgresLogTest extends LogFixture {
 
     @Test
     void logged_and_looked_up_values_equal_loaded_ones_in_each_type() {
-        sql(PostgresSourceTypesTest.TYPES);
+        sql(PostgresRoundTripTest.TYPES);
         sql("insert into t select generate_series(2, 100), v, big from t");
-        Sample[] samples = PostgresSourceTypesTest.SAMPLES;
+        Sample[] samples = PostgresRoundTripTest.SAMPLES;
         String columns = IntStream.range(0, samples.length)
                 .mapToObj(i -> "add c%d %s default %s".formatted(i, samples[i].type(), samples[i].literal()))
                 .collect(Collectors.joining(", "));

@@ -2,6 +2,8 @@ package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.type.LogicalType;
 import dev.millrace.testing.Patience;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** A new database for each test of the source. */
 abstract class SourceFixture {
 
-    private final TestDatabase kind;
+    final TestDatabase kind;
     String url;
     Handle database;
     TestSource source;
@@ -109,14 +111,25 @@ abstract class SourceFixture {
         return records;
     }
 
-    /** @param warning a part of the column's one warning; null if it has none */
-    record Sample(String type, String literal, Object expected, String warning) {
+    /**
+     * @param warning a part of the column's one warning; null if it has none
+     * @param logical that of its field, where the class of the value does not tell the schema
+     */
+    record Sample(String type, String literal, Object expected, String warning, LogicalType logical) {
 
         static final String OTHER_TYPE = "have another type for it";
         static final String EXACT = "set timestamp.granularity=exact";
 
         Sample(String type, String literal, Object expected) {
             this(type, literal, expected, null);
+        }
+
+        Sample(String type, String literal, Object expected, String warning) {
+            this(type, literal, expected, warning, null);
+        }
+
+        Sample as(LogicalType field) {
+            return new Sample(type, literal, expected, warning, field);
         }
     }
 
@@ -147,6 +160,15 @@ abstract class SourceFixture {
                     softly.assertThat(TestSource.field(records.get(0), "c" + i))
                             .as("%s", samples[i])
                             .isEqualTo(samples[i].expected());
+                    if (samples[i].logical() != null) {
+                        softly.assertThat(ConnectTypes.logicalType(records.get(0)
+                                        .valueSchema()
+                                        .fields()
+                                        .get(i + 1)
+                                        .schema()))
+                                .as("schema of %s", samples[i])
+                                .isEqualTo(samples[i].logical());
+                    }
                     softly.assertThat(TestSource.field(records.get(1), "c" + i))
                             .as(samples[i].type())
                             .isNull();

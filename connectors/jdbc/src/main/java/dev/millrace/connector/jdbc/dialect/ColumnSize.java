@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.dialect;
 
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 
@@ -22,15 +23,15 @@ public record ColumnSize(long bytesMax, String sql) {
     private static final int CHARACTER_BYTES_MAX = 4;
 
     /** Returns the limit that the declared length or precision sets. */
-    public static long declaredBytes(ResultSetMetaData columns, int column, ResultType type) throws SQLException {
+    public static long declaredBytes(ResultSetMetaData columns, int column, ColumnType type) throws SQLException {
         int length = columns.getPrecision(column);
         long bytes =
                 switch (type.kind()) {
                     case TEXT, JSON -> length > 0 ? (long) length * CHARACTER_BYTES_MAX : UNLIMITED;
                     case BYTES -> length > 0 ? length : UNLIMITED;
-                    case DECIMAL -> type.precision() > 0 ? type.precision() : UNLIMITED;
+                    case DECIMAL -> type.size() > 0 ? type.size() : UNLIMITED;
                     default -> 0;
                 };
-        return type.array() ? UNLIMITED : SHORT_BYTES + bytes;
+        return type.element() != null ? UNLIMITED : SHORT_BYTES + bytes;
     }
 }

@@ -252,7 +252,7 @@ public interface Dialect {
         if (isNull) {
             return List.of(quote(column.name()) + " IS NULL");
         }
-        return column.type().kind() == ColumnType.Kind.TEXT || column.type().kind() == ColumnType.Kind.PADDED_TEXT
+        return column.type().isText()
                 ? List.of(quote(column.name()) + " = ?", isSame(column))
                 : List.of(isSame(column));
     }

@@ -6,20 +6,16 @@ import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
-import java.sql.Array;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -35,63 +31,11 @@ public interface SourceDialect {
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 6, true)
             .toFormatter(Locale.ROOT);
 
+    SqlTypes types();
+
     /** Returns statements that prepare a new connection for reading. */
     default List<String> setUp() {
         return List.of();
-    }
-
-    /** Returns the type of a column. Types without a counterpart in Connect are text. */
-    ResultType type(ResultSetMetaData columns, int column) throws SQLException;
-
-    /** Reads a value. It is of another kind if the column's kind can't hold it, such as the decimal NaN. */
-    default @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
-        Object value =
-                switch (kind) {
-                    case BOOLEAN -> row.getBoolean(column);
-                    case INT8 -> row.getByte(column);
-                    case INT16 -> row.getShort(column);
-                    case INT32 -> row.getInt(column);
-                    case INT64 -> row.getLong(column);
-                    case FLOAT32 -> row.getFloat(column);
-                    case FLOAT64 -> row.getDouble(column);
-                    case DECIMAL -> decimal(row.getString(column));
-                    case TEXT, JSON -> row.getString(column);
-                    case BYTES -> row.getBytes(column);
-                    case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE ->
-                        row.getObject(column, kind.javaClass());
-                };
-        return row.wasNull() ? null : value;
-    }
-
-    /** Returns a value of the database's log as {@link #read} would. */
-    default @Nullable Object decoded(@Nullable Object value, ValueKind kind) {
-        return value;
-    }
-
-    private static @Nullable Object decimal(@Nullable String text) {
-        return text == null ? null : LooseValues.decimal(text);
-    }
-
-    /** Returns a list; a {@link Matrix} for several dimensions; or the database's text if an element has another type. */
-    default @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
-        Array array = row.getArray(column);
-        if (array == null) {
-            return null;
-        }
-        int valueColumn = 2;
-        try (ResultSet elements = array.getResultSet()) {
-            boolean isNested = elements.getMetaData().getColumnType(valueColumn) == Types.ARRAY;
-            List<@Nullable Object> list = new ArrayList<>();
-            while (elements.next()) {
-                Object element =
-                        isNested ? readArray(elements, valueColumn, type) : read(elements, valueColumn, type.kind());
-                if (element != null && (isNested ? element instanceof String : !type.holds(element))) {
-                    return row.getString(column);
-                }
-                list.add(element instanceof Matrix inner ? inner.rows() : element);
-            }
-            return isNested ? new Matrix(list) : list;
-        }
     }
 
     /**
@@ -99,19 +43,23 @@ public interface SourceDialect {
      *
      * @param declaration the type in the catalog
      */
-    default @Nullable Survey survey(String expression, ResultType type, String declaration) {
+    default @Nullable Survey survey(String expression, ColumnType type, String declaration) {
         return null;
     }
 
-    /** Returns SQL that selects a column in the form that {@link #read} needs. Not for {@link Transfer#IN_PROCESS}. */
-    default String selected(String expression, ResultType type) {
+    /** Returns SQL that selects a column in the form that {@link SqlTypes#read} needs. Not for {@link Transfer#IN_PROCESS}. */
+    default String selected(String expression, ColumnType type) {
         return expression;
     }
 
     /** Returns the size of a result's column, whose SQL is the expression. */
-    ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException;
+    default ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
+        return new ColumnSize(ColumnSize.UNLIMITED, "octet_length(" + expression + ")");
+    }
 
-    Transfer transfer(Connection connection) throws SQLException;
+    default Transfer transfer(Connection connection) throws SQLException {
+        return Transfer.IN_PROCESS;
+    }
 
     /** Makes the driver hold at most this many rows of the statement's result. */
     default void limitFetches(Statement statement, int rows) throws SQLException {
@@ -131,7 +79,7 @@ public interface SourceDialect {
         return null;
     }
 
-    /** Returns a query for the database's estimate of a table's rows, or null. The parameters are schema and table. */
+    /** Returns a query for the database's estimate of a table's rows; null if it counts them quickly. The parameters are schema and table. */
     default @Nullable String rowEstimateQuery() {
         return null;
     }
@@ -159,24 +107,9 @@ public interface SourceDialect {
         return null;
     }
 
-    /** Returns whether counting a table's rows takes a small part of the time to read them. */
-    default boolean countsQuickly() {
-        return false;
-    }
-
-    /** Returns whether {@link #read} can return {@link SpecialDate#ZERO}. */
-    default boolean hasZeroDates() {
-        return false;
-    }
-
     /** Returns SQL for a value as text that the database reads back without loss. */
     default String asText(String expression) {
         return "CAST(" + expression + " AS VARCHAR)";
-    }
-
-    /** Returns whether a column holds only values of its declared type. */
-    default boolean enforcesTypes() {
-        return true;
     }
 
     /** Returns SQL for a moment that sorts by time. */
@@ -225,7 +158,9 @@ public interface SourceDialect {
     }
 
     /** Returns a query for the database's clock, in milliseconds since 1970. */
-    String clockQuery();
+    default String clockQuery() {
+        return "SELECT FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000)";
+    }
 
     /**
      * Returns a query for the open transactions of other sessions; null if the database has one writer at a time. Where
@@ -234,12 +169,14 @@ public interface SourceDialect {
      *
      * @param writersOnly whether transactions that have neither written nor used a sequence may be left out
      */
-    @Nullable
-    String openTransactionsQuery(boolean writersOnly);
+    default @Nullable String openTransactionsQuery(boolean writersOnly) {
+        return null;
+    }
 
     /** Returns a query whose rows tell the user why some open transactions can't be seen; null if all can. */
-    @Nullable
-    String hiddenTransactionsQuery();
+    default @Nullable String hiddenTransactionsQuery() {
+        return null;
+    }
 
     /** Returns the part of a user's query that can run code or open files in the worker, or null. */
     default @Nullable String runningCode(String query) {

@@ -3,24 +3,110 @@ package dev.millrace.connector.jdbc.dialect;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The column types of one kind of database: their declarations, and the values that its driver takes for them. */
+/** The column types of one kind of database: their declarations, and the values that its driver gives and takes for them. */
 public interface SqlTypes {
 
+    TypeTable table();
+
     /** Returns the type of an existing column from its declaration in {@link Engine#columnsQuery}. */
-    ColumnType existing(String declaration);
+    default ColumnType existing(String declaration) {
+        return table().existing(declaration);
+    }
 
     /**
      * Returns the type of a new column.
      *
      * @param keys the columns of the table's primary key
      */
-    String declaration(Column column, List<Column> keys);
+    default String declaration(Column column, List<Column> keys) {
+        return table().declaration(column);
+    }
+
+    /** Returns the type of the values in a result's column. A driver may fail at the sizes of other types than decimals. */
+    default ColumnType type(ResultSetMetaData columns, int column) throws SQLException {
+        ColumnType type = table().read(columns.getColumnTypeName(column), 0, 0);
+        return type.kind() == Kind.DECIMAL && type.size() == 0
+                ? ColumnType.read(Kind.DECIMAL, columns.getPrecision(column), columns.getScale(column))
+                : type;
+    }
+
+    /** Reads a value. It is of another kind if the column's kind can't hold it, such as the decimal NaN. */
+    default @Nullable Object read(ResultSet row, int column, ColumnType type) throws SQLException {
+        Kind kind = type.kind();
+        Object value =
+                switch (kind) {
+                    case BOOLEAN -> row.getBoolean(column);
+                    case WHOLE_NUMBER ->
+                        switch (type.size()) {
+                            case Byte.SIZE -> row.getByte(column);
+                            case Short.SIZE -> row.getShort(column);
+                            case Integer.SIZE -> row.getInt(column);
+                            default -> row.getLong(column);
+                        };
+                    case FLOAT32 -> row.getFloat(column);
+                    case FLOAT64 -> row.getDouble(column);
+                    case DECIMAL -> decimal(row.getString(column));
+                    case ARRAY -> readArray(row, column, type.single());
+                    case BYTES -> row.getBytes(column);
+                    case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE ->
+                        row.getObject(column, type.javaClass());
+                    default -> row.getString(column);
+                };
+        return row.wasNull() ? null : value;
+    }
+
+    private static @Nullable Object decimal(@Nullable String text) {
+        return text == null ? null : LooseValues.decimal(text);
+    }
+
+    /** Takes the type of the elements. Returns a list; a {@link Matrix} for several dimensions; or the database's text if an element has another type. */
+    default @Nullable Object readArray(ResultSet row, int column, ColumnType type) throws SQLException {
+        Array array = row.getArray(column);
+        if (array == null) {
+            return null;
+        }
+        int valueColumn = 2;
+        try (ResultSet elements = array.getResultSet()) {
+            boolean isNested = elements.getMetaData().getColumnType(valueColumn) == Types.ARRAY;
+            List<@Nullable Object> list = new ArrayList<>();
+            while (elements.next()) {
+                Object element = isNested ? readArray(elements, valueColumn, type) : read(elements, valueColumn, type);
+                if (element != null && (isNested ? element instanceof String : !type.holds(element))) {
+                    return row.getString(column);
+                }
+                list.add(element instanceof Matrix inner ? inner.rows() : element);
+            }
+            return isNested ? new Matrix(list) : list;
+        }
+    }
+
+    /** Returns a value of the database's log as {@link #read} would. */
+    default @Nullable Object decoded(@Nullable Object value, ColumnType type) {
+        return value;
+    }
+
+    /** Returns whether {@link #read} can return {@link SpecialDate#ZERO}. */
+    default boolean hasZeroDates() {
+        return false;
+    }
+
+    /** Reads a value for a copy that mixes types too. It has its column's type only if the sink stores that in the same form. */
+    default @Nullable Object readAsStored(ResultSet row, int column, ColumnType type) throws SQLException {
+        return read(row, column, type);
+    }
 
     /** Returns whether a column holds a value unchanged that the column's kind would convert or refuse. */
     default boolean takes(ColumnType column, Object value) {

@@ -56,7 +56,7 @@ public final class H2Dialect implements Dialect {
 
     @Override
     public SourceDialect reading() {
-        return new H2SourceDialect();
+        return new H2SourceDialect(types());
     }
 
     /**

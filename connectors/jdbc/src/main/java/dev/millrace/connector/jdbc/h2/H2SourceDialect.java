@@ -1,10 +1,11 @@
 package dev.millrace.connector.jdbc.h2;
 
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.Transfer;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -18,63 +19,21 @@ import org.h2.jdbc.JdbcConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Reads H2. */
-final class H2SourceDialect implements SourceDialect {
-
-    /** The precision that H2 reports for a decimal without a declared one. */
-    private static final int PRECISION_MAX = 100_000;
-
-    private static final String ARRAY = " ARRAY";
-    private static final Pattern SIZE = Pattern.compile("\\(.*?\\)");
+record H2SourceDialect(SqlTypes types) implements SourceDialect {
 
     /** A second statement, functions that reach files or other databases, and escapes that could spell their names. */
     private static final Pattern RUNNING_CODE =
             Pattern.compile(";|U&|FILE_READ|FILE_WRITE|CSVREAD|CSVWRITE|LINK_SCHEMA");
 
     @Override
-    public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
-        String name = SIZE.matcher(columns.getColumnTypeName(column)).replaceAll("");
-        if (name.endsWith(ARRAY)) {
-            return ResultType.of(kind(name.replace(ARRAY, ""))).asArray();
-        }
-        if (name.equals("FLOAT") && columns.getColumnClassName(column).equals(Float.class.getName())) {
-            return ResultType.of(ValueKind.FLOAT32);
-        }
-        int precision = columns.getPrecision(column);
-        return name.equals("DECFLOAT") || precision >= PRECISION_MAX
-                ? ResultType.of(kind(name))
-                : ResultType.of(kind(name), precision, columns.getScale(column));
-    }
-
-    private static ValueKind kind(String name) {
-        return switch (name) {
-            case "BOOLEAN" -> ValueKind.BOOLEAN;
-            case "TINYINT" -> ValueKind.INT8;
-            case "SMALLINT" -> ValueKind.INT16;
-            case "INTEGER" -> ValueKind.INT32;
-            case "BIGINT" -> ValueKind.INT64;
-            case "REAL" -> ValueKind.FLOAT32;
-            case "FLOAT", "DOUBLE PRECISION" -> ValueKind.FLOAT64;
-            case "NUMERIC", "DECIMAL", "DECFLOAT" -> ValueKind.DECIMAL;
-            case "JSON" -> ValueKind.JSON;
-            case "BINARY", "BINARY VARYING", "BINARY LARGE OBJECT", "JAVA_OBJECT" -> ValueKind.BYTES;
-            case "DATE" -> ValueKind.DATE;
-            case "TIME" -> ValueKind.TIME;
-            case "TIME WITH TIME ZONE" -> ValueKind.TIME_WITH_ZONE;
-            case "TIMESTAMP" -> ValueKind.TIMESTAMP;
-            case "TIMESTAMP WITH TIME ZONE" -> ValueKind.TIMESTAMP_WITH_ZONE;
-            default -> ValueKind.TEXT;
-        };
-    }
-
-    @Override
     public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
-        ResultType type = type(columns, column);
+        ColumnType type = types.type(columns, column);
         String text = "CHAR_LENGTH(" + asText(expression) + ")";
         String sql =
                 switch (columns.getColumnType(column)) {
                     case Types.ARRAY -> text + " + CARDINALITY(" + expression + ") * " + ColumnSize.ELEMENT_BYTES;
                     case Types.VARCHAR, Types.CLOB -> "CHAR_LENGTH(" + expression + ")";
-                    default -> type.kind() == ValueKind.BYTES ? "OCTET_LENGTH(" + expression + ")" : text;
+                    default -> type.kind() == Kind.BYTES ? "OCTET_LENGTH(" + expression + ")" : text;
                 };
         return new ColumnSize(ColumnSize.declaredBytes(columns, column, type), sql);
     }
@@ -111,11 +70,6 @@ final class H2SourceDialect implements SourceDialect {
     }
 
     @Override
-    public String clockQuery() {
-        return "SELECT FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000)";
-    }
-
-    @Override
     public String openTransactionsQuery(boolean writersOnly) {
         return """
                 SELECT CONCAT('the statement of session ', SESSION_ID, ' from ', EXECUTING_STATEMENT_START), NULL
@@ -132,10 +86,5 @@ final class H2SourceDialect implements SourceDialect {
     public @Nullable String runningCode(String query) {
         Matcher found = RUNNING_CODE.matcher(query.toUpperCase(Locale.ROOT));
         return found.find() ? found.group() : null;
-    }
-
-    @Override
-    public boolean countsQuickly() {
-        return true;
     }
 }

@@ -1,16 +1,17 @@
 package dev.millrace.connector.jdbc.h2;
 
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
-import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.dialect.TypeTable;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.DeclaredType;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
 import java.nio.charset.StandardCharsets;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,10 +20,52 @@ final class H2Types implements SqlTypes {
 
     static final SqlTypes INSTANCE = new H2Types();
 
+    /** The precision that H2 reports for a decimal without a declared one. */
+    private static final int PRECISION_MAX = 100_000;
+
     private static final int MICROS = 6;
     private static final int FLOAT32_BITS = 24;
     private static final Pattern ARRAY = Pattern.compile("(?s)(.*) ARRAY(\\[\\d+])?");
     private static final Pattern INTERVAL_FRACTION = Pattern.compile("(?:TO SECOND\\(|, )(\\d)\\)$");
+
+    /** New columns get no large objects, which can't be compared. The type JSON does not keep the text of a document. */
+    private static final TypeTable TABLE = new TypeTable()
+            .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
+            .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
+            .type("SMALLINT", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
+            .type("INTEGER", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
+            .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+            .type("REAL", Kind.FLOAT32, 0, "REAL", ValueType.FLOAT32)
+            .type("DOUBLE PRECISION|FLOAT", Kind.FLOAT64, 0, "DOUBLE PRECISION", ValueType.FLOAT64)
+            .type("NUMERIC|DECIMAL|DECFLOAT", Kind.DECIMAL, 0, "DECFLOAT", ValueType.DECIMAL)
+            .type(
+                    "CHARACTER .*",
+                    Kind.TEXT,
+                    0,
+                    "CHARACTER VARYING",
+                    ValueType.STRING,
+                    ValueType.UUID,
+                    ValueType.INTERVAL)
+            .type("VARCHAR_IGNORECASE", Kind.TEXT, 0)
+            .type("CHARACTER", Kind.PADDED_TEXT, 1)
+            .type("BINARY .*|JAVA_OBJECT", Kind.BYTES, 0, "BINARY VARYING", ValueType.BYTES)
+            .type("BINARY", Kind.PADDED_BYTES, 1)
+            .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
+            .type("TIME", Kind.TIME, 0, "TIME(9)", ValueType.TIME)
+            .type("TIME WITH .*", Kind.TIME_WITH_ZONE, 0, "TIME(9) WITH TIME ZONE", ValueType.TIME_WITH_ZONE)
+            .type("TIMESTAMP", Kind.TIMESTAMP, 6, "TIMESTAMP(9)", ValueType.LOCAL_TIMESTAMP)
+            .type("TIMESTAMP WITH .*", Kind.TIMESTAMP_WITH_ZONE, 6, "TIMESTAMP(9) WITH TIME ZONE", ValueType.TIMESTAMP)
+            .type("INTERVAL .*", Kind.INTERVAL, 6)
+            .type("ENUM.*", Kind.ENUM, 0)
+            .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
+            .nearest("INTERVAL DAY(18) TO SECOND(9)", ValueType.DURATION)
+            .nearest("UUID", ValueType.UUID)
+            .nearest("CHARACTER VARYING", ValueType.JSON);
+
+    @Override
+    public TypeTable table() {
+        return TABLE;
+    }
 
     @Override
     public ColumnType existing(String declaration) {
@@ -30,49 +73,28 @@ final class H2Types implements SqlTypes {
         if (array.matches()) {
             return ColumnType.arrayOf(existing(array.group(1)), declaration);
         }
-        if (declaration.startsWith("ENUM(")) {
-            return ColumnType.of(Kind.ENUM, declaration);
-        }
-        DeclaredType type = DeclaredType.of(declaration);
-        if (type.isInterval()) {
+        ColumnType type = TABLE.existing(declaration);
+        if (type.kind() == Kind.INTERVAL) {
             Matcher fraction = INTERVAL_FRACTION.matcher(declaration);
-            return type.interval(fraction.find() ? Integer.parseInt(fraction.group(1)) : MICROS);
+            int digits = fraction.find() ? Integer.parseInt(fraction.group(1)) : MICROS;
+            return ColumnType.of(Kind.INTERVAL, declaration, type.size(), digits);
         }
-        return switch (type.words()) {
-            case "TINYINT" -> type.as(Kind.WHOLE_NUMBER);
-            case "DECFLOAT" -> ColumnType.of(Kind.DECIMAL, declaration, type.number(0, 0), ColumnType.ANY_SCALE);
-            case "FLOAT" -> type.as(type.number(0, Double.SIZE) <= FLOAT32_BITS ? Kind.FLOAT32 : Kind.FLOAT64);
-            case "VARCHAR_IGNORECASE" -> type.withLength(Kind.TEXT, 0);
-            case "JAVA_OBJECT" -> type.as(Kind.BYTES);
-            default -> type.standard();
-        };
+        if (declaration.startsWith("DECFLOAT")) {
+            return ColumnType.of(Kind.DECIMAL, declaration, type.size(), ColumnType.ANY_SCALE);
+        }
+        boolean isShort = type.kind() == Kind.FLOAT64 && TypeTable.number(declaration, 1, Double.SIZE) <= FLOAT32_BITS;
+        return isShort ? ColumnType.of(Kind.FLOAT32, declaration) : type;
     }
 
     @Override
-    public String declaration(Column column, List<Column> keys) {
-        return switch (column.valueType()) {
-            case INT8 -> "TINYINT";
-            case INT16 -> "SMALLINT";
-            case INT32 -> "INTEGER";
-            case INT64 -> "BIGINT";
-            case DURATION -> column.wantsNearestType() ? "INTERVAL DAY(18) TO SECOND(9)" : "BIGINT";
-            case UUID -> column.wantsNearestType() ? "UUID" : "CHARACTER VARYING";
-            case FLOAT32 -> "REAL";
-            case FLOAT64 -> "DOUBLE PRECISION";
-            case BOOLEAN -> "BOOLEAN";
-            // The large object types can't be compared.
-            case STRING, INTERVAL -> "CHARACTER VARYING";
-            case BYTES -> "BINARY VARYING";
-            case DECIMAL ->
-                column.hasAnyScale() ? "DECFLOAT" : "DECIMAL(" + column.precision() + ", " + column.scale() + ")";
-            case DATE -> "DATE";
-            case TIME -> "TIME(9)";
-            case TIME_WITH_ZONE -> "TIME(9) WITH TIME ZONE";
-            case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP(9) WITH TIME ZONE" : "TIMESTAMP(9)";
-            // The type JSON does not keep the text of a document.
-            case JSON -> column.wantsNearestType() ? declaration(column.asText(), keys) : "JSON";
-            case ARRAY, MAP, STRUCT -> "JSON";
-        };
+    public ColumnType type(ResultSetMetaData columns, int column) throws SQLException {
+        String name = columns.getColumnTypeName(column);
+        if (name.endsWith(" ARRAY")) {
+            return ColumnType.arrayOf(TABLE.read(name.replace(" ARRAY", ""), 0, 0), "");
+        }
+        boolean isShort = columns.getColumnClassName(column).equals(Float.class.getName());
+        int precision = name.equals("DECFLOAT") ? 0 : columns.getPrecision(column);
+        return TABLE.read(isShort ? "REAL" : name, precision < PRECISION_MAX ? precision : 0, columns.getScale(column));
     }
 
     /** A DECFLOAT may be NaN or infinite. */

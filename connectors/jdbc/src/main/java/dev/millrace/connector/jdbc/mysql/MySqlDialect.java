@@ -96,7 +96,7 @@ public final class MySqlDialect implements Dialect {
 
     @Override
     public SourceDialect reading() {
-        return new MySqlSourceDialect();
+        return new MySqlSourceDialect(types());
     }
 
     /** Uses MySQL's own driver if the user has added it to the plugin, else MariaDB's, which speaks to both. */
@@ -173,8 +173,7 @@ public final class MySqlDialect implements Dialect {
         for (TableColumn key : keys) {
             String name = quote(key.name());
             String sent = "VALUES(" + name + ")";
-            boolean isText =
-                    key.type().kind() == ColumnType.Kind.TEXT || key.type().kind() == ColumnType.Kind.PADDED_TEXT;
+            boolean isText = key.type().isText();
             String differs = isText ? "HEX(" + name + ") <> HEX(" + sent + ")" : name + " <> " + sent;
             if (isText || key.primaryKey()) {
                 changes.add(name + " = IF(" + (key.primaryKey() ? "" : name + " = " + sent + " AND ") + differs

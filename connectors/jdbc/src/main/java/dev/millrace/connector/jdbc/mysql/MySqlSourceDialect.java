@@ -2,43 +2,32 @@ package dev.millrace.connector.jdbc.mysql;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.dialect.LooseValues;
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.Survey;
 import dev.millrace.connector.jdbc.dialect.Transfer;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.mysql.log.MySqlLog;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.Session;
 import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads MySQL and MariaDB. The session's time zone is UTC. */
-final class MySqlSourceDialect implements SourceDialect {
-
-    private static final int UNSIGNED_BIGINT_DIGITS = 20;
-
-    private static final Pattern ZERO_DATE = Pattern.compile("[-0 :.]+");
+record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
     private static final Pattern ORDER_WITHOUT_LIMIT =
             Pattern.compile("(?is)\\bORDER\\s+BY\\b(?!.*\\b(LIMIT|FETCH|OFFSET|FOR|LOCK)\\b)");
 
@@ -49,45 +38,11 @@ final class MySqlSourceDialect implements SourceDialect {
                 "SET SESSION sql_mode = REPLACE(REPLACE(@@sql_mode, 'NO_ZERO_DATE', ''), 'NO_ZERO_IN_DATE', '')");
     }
 
-    @Override
-    public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
-        String name = columns.getColumnTypeName(column).toUpperCase(Locale.ROOT);
-        int precision = columns.getPrecision(column);
-        return name.equals("BIGINT UNSIGNED")
-                ? ResultType.of(ValueKind.DECIMAL, UNSIGNED_BIGINT_DIGITS, 0)
-                : ResultType.of(
-                        kind(name, columns.getColumnType(column), precision), precision, columns.getScale(column));
-    }
-
-    private static ValueKind kind(String name, int jdbcType, int precision) {
-        return switch (name) {
-            case "BOOLEAN" -> ValueKind.BOOLEAN;
-            case "BIT" -> precision == 1 ? ValueKind.BOOLEAN : ValueKind.BYTES;
-            case "TINYINT" -> ValueKind.INT8;
-            case "TINYINT UNSIGNED", "SMALLINT", "YEAR" -> ValueKind.INT16;
-            case "SMALLINT UNSIGNED", "MEDIUMINT", "MEDIUMINT UNSIGNED", "INT", "INTEGER" -> ValueKind.INT32;
-            case "INT UNSIGNED", "INTEGER UNSIGNED", "BIGINT" -> ValueKind.INT64;
-            case "FLOAT", "FLOAT UNSIGNED" -> ValueKind.FLOAT32;
-            case "DOUBLE", "DOUBLE UNSIGNED" -> ValueKind.FLOAT64;
-            case "DECIMAL", "DECIMAL UNSIGNED" -> ValueKind.DECIMAL;
-            case "JSON" -> ValueKind.JSON;
-            case "DATE" -> ValueKind.DATE;
-            case "TIME" -> ValueKind.TIME;
-            case "DATETIME" -> ValueKind.TIMESTAMP;
-            case "TIMESTAMP" -> ValueKind.TIMESTAMP_WITH_ZONE;
-            default ->
-                switch (jdbcType) {
-                    case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> ValueKind.BYTES;
-                    default -> ValueKind.TEXT;
-                };
-        };
-    }
-
     /** A BOOLEAN is a TINYINT(1), which may be unsigned. */
     @Override
-    public @Nullable Survey survey(String expression, ResultType type, String declaration) {
-        return type.kind() == ValueKind.BOOLEAN && !declaration.startsWith("BIT")
-                ? Survey.ofBoolean(expression + " NOT IN (0, 1)", ValueKind.INT16)
+    public @Nullable Survey survey(String expression, ColumnType type, String declaration) {
+        return type.kind() == Kind.BOOLEAN && !declaration.startsWith("BIT")
+                ? Survey.ofBoolean(expression + " NOT IN (0, 1)", Short.SIZE)
                 : null;
     }
 
@@ -96,92 +51,17 @@ final class MySqlSourceDialect implements SourceDialect {
      * day, and pass local times through the JVM's zone, which lacks an hour each spring.
      */
     @Override
-    public String selected(String expression, ResultType type) {
-        if (type.kind() == ValueKind.FLOAT32) {
+    public String selected(String expression, ColumnType type) {
+        if (type.kind() == Kind.FLOAT32) {
             return expression + " * 1e0";
         }
         return type.isDated() ? asText(expression) : expression;
     }
 
-    /** A BOOLEAN is a TINYINT, and a TIME may be a duration. */
-    @Override
-    public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
-        return switch (kind) {
-            case BOOLEAN -> {
-                long number = row.getLong(column);
-                yield row.wasNull() ? null : LooseValues.bool(number);
-            }
-            case FLOAT32 -> {
-                float number = (float) row.getDouble(column);
-                yield row.wasNull() ? null : number;
-            }
-            case TEXT, JSON -> {
-                String text = row.getString(column);
-                yield text == null ? null : LooseValues.text(text, row, column);
-            }
-            case TIME -> {
-                String text = row.getString(column);
-                yield text == null ? null : LooseValues.time(text);
-            }
-            case DATE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
-                String text = row.getString(column);
-                yield text == null ? null : dated(text, kind);
-            }
-            default -> SourceDialect.super.read(row, column, kind);
-        };
-    }
-
-    /** Whole numbers come as longs, and times as the server's text. A value that the kind can't hold stays as it is. */
-    @Override
-    public @Nullable Object decoded(@Nullable Object value, ValueKind kind) {
-        if (value instanceof Long number) {
-            return switch (kind) {
-                case BOOLEAN -> LooseValues.bool(number);
-                case INT8 -> number == number.byteValue() ? number.byteValue() : value;
-                case INT16 -> number == number.shortValue() ? number.shortValue() : value;
-                case INT32 -> number == number.intValue() ? number.intValue() : value;
-                default -> value;
-            };
-        }
-        if (value instanceof String text && (kind.isDated() || kind == ValueKind.TIME)) {
-            return kind.isDated() ? dated(text, kind) : LooseValues.time(text);
-        }
-        return value;
-    }
-
-    /** Reads {@code 2024-03-01 10:15:30.123456} by position, for speed. Returns the text of a day that does not exist. */
-    private static Object dated(String text, ValueKind kind) {
-        try {
-            LocalDate date = LocalDate.of(digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10));
-            if (kind == ValueKind.DATE) {
-                return date;
-            }
-            LocalDateTime time =
-                    date.atTime(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19), digits(text, 20, 29));
-            return kind == ValueKind.TIMESTAMP ? time : time.atOffset(ZoneOffset.UTC);
-        } catch (DateTimeException e) {
-            return ZERO_DATE.matcher(text).matches() ? SpecialDate.ZERO : text;
-        }
-    }
-
-    /** Digits behind the end of the text are zeros. */
-    private static int digits(String text, int start, int end) {
-        int number = 0;
-        for (int i = start; i < end; i++) {
-            number = number * 10 + (i < text.length() ? text.charAt(i) - '0' : 0);
-        }
-        return number;
-    }
-
-    @Override
-    public boolean hasZeroDates() {
-        return true;
-    }
-
     @Override
     public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
         return new ColumnSize(
-                ColumnSize.declaredBytes(columns, column, type(columns, column)), "LENGTH(" + expression + ")");
+                ColumnSize.declaredBytes(columns, column, types.type(columns, column)), "LENGTH(" + expression + ")");
     }
 
     @Override

@@ -1,10 +1,12 @@
 package dev.millrace.connector.jdbc.mysql;
 
+import dev.millrace.connector.jdbc.dialect.LooseValues;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.dialect.TypeTable;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.DeclaredType;
+import dev.millrace.connector.jdbc.sql.SpecialDate;
 import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.type.ValueType;
@@ -13,6 +15,11 @@ import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -24,7 +31,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,68 +50,75 @@ final class MySqlTypes implements SqlTypes {
     private static final Pattern LONG_NUMBER = Pattern.compile("[\\d.]{17}");
     private static final Pattern DATE_DIGITS = Pattern.compile("\\d{8}");
 
-    /** TIMESTAMP is a moment, DATETIME a local time. */
+    private static final String TEXT = "LONGTEXT CHARACTER SET utf8mb4";
+
+    private static final Pattern ZERO_DATE = Pattern.compile("[-0 :.]+");
+
+    /** TIMESTAMP is a moment, and ends in 2038. TIME ends at 35 days. JSON does not keep the text of a document. */
+    private static final TypeTable TABLE = new TypeTable()
+            .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
+            .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
+            .type("TINYINT UNSIGNED.*", Kind.WHOLE_NUMBER, 9)
+            .type("SMALLINT|YEAR", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
+            .type("SMALLINT UNSIGNED.*", Kind.WHOLE_NUMBER, 17)
+            .type("MEDIUMINT", Kind.WHOLE_NUMBER, 24)
+            .type("MEDIUMINT UNSIGNED.*", Kind.WHOLE_NUMBER, 25)
+            .type("INT(EGER)?", Kind.WHOLE_NUMBER, 32, "INT", ValueType.INT32)
+            .type("INT(EGER)? UNSIGNED.*", Kind.WHOLE_NUMBER, 33)
+            .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+            .type("BIGINT UNSIGNED.*", Kind.WHOLE_NUMBER, 65)
+            .type("FLOAT.*", Kind.FLOAT32, 0, "FLOAT", ValueType.FLOAT32)
+            .type("DOUBLE.*", Kind.FLOAT64, 0, "DOUBLE", ValueType.FLOAT64)
+            .type("DECIMAL.*", Kind.DECIMAL, 0)
+            .type("BIT", Kind.BITS, 1)
+            .type("CHAR( .*)?", Kind.PADDED_TEXT, 1)
+            .type("(ENUM|SET).*", Kind.ENUM, 0)
+            .type("VARCHAR.*", Kind.TEXT, 0)
+            .type(
+                    "\\w*TEXT.*",
+                    Kind.TEXT,
+                    0,
+                    TEXT,
+                    ValueType.STRING,
+                    ValueType.UUID,
+                    ValueType.INTERVAL,
+                    ValueType.TIME_WITH_ZONE)
+            .type("BINARY", Kind.PADDED_BYTES, 1)
+            .type("(VARBINARY|\\w*BLOB).*", Kind.BYTES, 0, "LONGBLOB", ValueType.BYTES)
+            .type("GEOMETRY(COLLECTION)?|(MULTI)?(POINT|LINESTRING|POLYGON)", Kind.BYTES, 0)
+            .type("DATE( .*)?", Kind.DATE, 0, "DATE", ValueType.DATE)
+            .type("TIME( .*)?", Kind.TIME, 0, "TIME(6)", ValueType.TIME)
+            .type("DATETIME.*", Kind.TIMESTAMP, 0, "DATETIME(6)", ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP)
+            .type("TIMESTAMP.*", Kind.TIMESTAMP_WITH_ZONE, 0)
+            .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
+            .nearest("VARCHAR(48)", ValueType.DURATION)
+            .nearest(TEXT, ValueType.JSON);
+
+    @Override
+    public TypeTable table() {
+        return TABLE;
+    }
+
+    /** Names are in upper case, but for the labels of an enum. */
     @Override
     public ColumnType existing(String declaration) {
-        DeclaredType type = DeclaredType.of(declaration.toUpperCase(Locale.ROOT));
-        return switch (declaration.split("[ (]", 2)[0].toUpperCase(Locale.ROOT)) {
-            case "TINYINT" -> type.as(type.number(0, 0) == 1 ? Kind.BOOLEAN : Kind.WHOLE_NUMBER);
-            case "SMALLINT", "MEDIUMINT", "INT", "BIGINT", "YEAR" -> type.as(Kind.WHOLE_NUMBER);
-            case "DECIMAL" -> type.decimal();
-            case "FLOAT" -> ColumnType.of(Kind.FLOAT32, type.text(), 0, type.number(1, ColumnType.ANY_SCALE));
-            case "DOUBLE" -> ColumnType.of(Kind.FLOAT64, type.text(), 0, type.number(1, ColumnType.ANY_SCALE));
-            case "BIT" -> type.withLength(Kind.BITS, 1);
-            case "CHAR" -> type.withLength(Kind.PADDED_TEXT, 1);
-            case "VARCHAR", "TINYTEXT", "TEXT", "MEDIUMTEXT", "LONGTEXT" -> type.withLength(Kind.TEXT, 0);
-            case "BINARY" -> type.withLength(Kind.PADDED_BYTES, 1);
-            case "VARBINARY", "TINYBLOB", "BLOB", "MEDIUMBLOB", "LONGBLOB" -> type.as(Kind.BYTES);
-            case "GEOMETRY",
-                    "POINT",
-                    "LINESTRING",
-                    "POLYGON",
-                    "MULTIPOINT",
-                    "MULTILINESTRING",
-                    "MULTIPOLYGON",
-                    "GEOMETRYCOLLECTION" -> type.as(Kind.BYTES);
-            case "DATE" -> type.as(Kind.DATE);
-            case "TIME" -> type.withFraction(Kind.TIME, 0);
-            case "DATETIME" -> type.withFraction(Kind.TIMESTAMP, 0);
-            case "TIMESTAMP" -> type.withFraction(Kind.TIMESTAMP_WITH_ZONE, 0);
-            case "JSON" -> type.as(Kind.JSON);
-            case "ENUM", "SET" -> ColumnType.of(Kind.ENUM, declaration);
-            default -> type.as(Kind.OTHER);
-        };
+        String name = declaration.toUpperCase(Locale.ROOT);
+        ColumnType type = name.startsWith("TINYINT(1)") ? ColumnType.of(Kind.BOOLEAN, name) : TABLE.existing(name);
+        return type.kind() == Kind.ENUM ? ColumnType.of(Kind.ENUM, declaration) : type;
     }
 
     @Override
     public String declaration(Column column, List<Column> keys) {
-        return switch (column.valueType()) {
-            case INT8 -> "TINYINT";
-            case INT16 -> "SMALLINT";
-            case INT32 -> "INT";
-            case INT64 -> "BIGINT";
-            // The type TIME ends at 35 days.
-            case DURATION -> column.wantsNearestType() ? "VARCHAR(48)" : "BIGINT";
-            case FLOAT32 -> "FLOAT";
-            case FLOAT64 -> "DOUBLE";
-            case BOOLEAN -> "BOOLEAN";
-            case STRING, UUID, INTERVAL, TIME_WITH_ZONE ->
-                column.key()
-                        ? MySqlDialect.exactText(keyBytes(keys) / CHARACTER_BYTES_MAX)
-                        : "LONGTEXT CHARACTER SET utf8mb4";
-            case BYTES -> column.key() ? "VARBINARY(" + keyBytes(keys) + ")" : "LONGBLOB";
-            case DECIMAL ->
-                column.hasAnyScale() || column.scale() > MARIADB_SCALE_MAX
-                        ? "DECIMAL(" + PRECISION_MAX + ", " + SCALE_MAX + ")"
-                        : "DECIMAL(" + Math.min(PRECISION_MAX, column.precision()) + ", " + scale(column) + ")";
-            case DATE -> "DATE";
-            case TIME -> "TIME(6)";
-            // The type TIMESTAMP ends in 2038.
-            case TIMESTAMP, LOCAL_TIMESTAMP -> "DATETIME(6)";
-            // The type JSON does not keep the text of a document.
-            case JSON -> column.wantsNearestType() ? declaration(column.asText(), keys) : "JSON";
-            case ARRAY, MAP, STRUCT -> "JSON";
-        };
+        if (column.valueType() == ValueType.DECIMAL) {
+            return column.hasAnyScale() || column.scale() > MARIADB_SCALE_MAX
+                    ? "DECIMAL(" + PRECISION_MAX + ", " + SCALE_MAX + ")"
+                    : "DECIMAL(" + Math.min(PRECISION_MAX, column.precision()) + ", " + scale(column) + ")";
+        }
+        String usual = TABLE.declaration(column);
+        if (column.key() && usual.equals(TEXT)) {
+            return MySqlDialect.exactText(keyBytes(keys) / CHARACTER_BYTES_MAX);
+        }
+        return column.key() && column.valueType() == ValueType.BYTES ? "VARBINARY(" + keyBytes(keys) + ")" : usual;
     }
 
     /** Each server reads one comment. */
@@ -125,6 +138,103 @@ final class MySqlTypes implements SqlTypes {
                 })
                 .count();
         return (KEY_BYTES_MAX - (keys.size() - varying) * NUMBER_BYTES_MAX) / varying;
+    }
+
+    /** The character set tells bytes from text, and the name does not always show it. */
+    @Override
+    public ColumnType type(ResultSetMetaData columns, int column) throws SQLException {
+        if (columns.getColumnTypeName(column).equalsIgnoreCase("BIT")) {
+            return ColumnType.read(columns.getPrecision(column) == 1 ? Kind.BOOLEAN : Kind.BYTES);
+        }
+        ColumnType type = SqlTypes.super.type(columns, column);
+        if (type.kind() != Kind.TEXT && type.kind() != Kind.BYTES) {
+            return type;
+        }
+        return switch (columns.getColumnType(column)) {
+            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> ColumnType.read(Kind.BYTES);
+            default -> ColumnType.read(Kind.TEXT);
+        };
+    }
+
+    /** A BOOLEAN is a TINYINT, and a TIME may be a duration. */
+    @Override
+    public @Nullable Object read(ResultSet row, int column, ColumnType type) throws SQLException {
+        Kind kind = type.kind();
+        return switch (kind) {
+            case BOOLEAN -> {
+                long number = row.getLong(column);
+                yield row.wasNull() ? null : LooseValues.bool(number);
+            }
+            case FLOAT32 -> {
+                float number = (float) row.getDouble(column);
+                yield row.wasNull() ? null : number;
+            }
+            case TEXT, JSON -> {
+                String text = row.getString(column);
+                yield text == null ? null : LooseValues.text(text, row, column);
+            }
+            case TIME -> {
+                String text = row.getString(column);
+                yield text == null ? null : LooseValues.time(text);
+            }
+            case DATE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
+                String text = row.getString(column);
+                yield text == null ? null : dated(text, kind);
+            }
+            default -> SqlTypes.super.read(row, column, type);
+        };
+    }
+
+    /** Whole numbers come as longs, and times as the server's text. A value that the kind can't hold stays as it is. */
+    @Override
+    public @Nullable Object decoded(@Nullable Object value, ColumnType type) {
+        Kind kind = type.kind();
+        if (value instanceof Long number) {
+            return switch (kind) {
+                case BOOLEAN -> LooseValues.bool(number);
+                case WHOLE_NUMBER ->
+                    switch (type.size()) {
+                        case Byte.SIZE -> number == number.byteValue() ? number.byteValue() : value;
+                        case Short.SIZE -> number == number.shortValue() ? number.shortValue() : value;
+                        case Integer.SIZE -> number == number.intValue() ? number.intValue() : value;
+                        default -> value;
+                    };
+                default -> value;
+            };
+        }
+        if (value instanceof String text && (type.isDated() || kind == Kind.TIME)) {
+            return type.isDated() ? dated(text, kind) : LooseValues.time(text);
+        }
+        return value;
+    }
+
+    /** Reads {@code 2024-03-01 10:15:30.123456} by position, for speed. Returns the text of a day that does not exist. */
+    private static Object dated(String text, Kind kind) {
+        try {
+            LocalDate date = LocalDate.of(digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10));
+            if (kind == Kind.DATE) {
+                return date;
+            }
+            LocalDateTime time =
+                    date.atTime(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19), digits(text, 20, 29));
+            return kind == Kind.TIMESTAMP ? time : time.atOffset(ZoneOffset.UTC);
+        } catch (DateTimeException e) {
+            return ZERO_DATE.matcher(text).matches() ? SpecialDate.ZERO : text;
+        }
+    }
+
+    /** Digits behind the end of the text are zeros. */
+    private static int digits(String text, int start, int end) {
+        int number = 0;
+        for (int i = start; i < end; i++) {
+            number = number * 10 + (i < text.length() ? text.charAt(i) - '0' : 0);
+        }
+        return number;
+    }
+
+    @Override
+    public boolean hasZeroDates() {
+        return true;
     }
 
     /** A BOOLEAN is a TINYINT, and the number 20240301 is a date. */

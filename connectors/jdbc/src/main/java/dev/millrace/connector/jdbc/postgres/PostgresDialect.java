@@ -67,7 +67,7 @@ public final class PostgresDialect implements Dialect {
 
     @Override
     public SourceDialect reading() {
-        return new PostgresSourceDialect();
+        return new PostgresSourceDialect(types());
     }
 
     @Override

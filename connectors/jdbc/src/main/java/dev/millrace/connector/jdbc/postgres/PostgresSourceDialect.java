@@ -2,132 +2,40 @@ package dev.millrace.connector.jdbc.postgres;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.dialect.Transfer;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.postgres.log.PostgresLog;
 import dev.millrace.connector.jdbc.postgres.log.SlotOwner;
 import dev.millrace.connector.jdbc.postgres.log.SlotRelease;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.rows.value.UsualText;
-import java.math.BigDecimal;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
-import java.time.DateTimeException;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.OffsetTime;
-import java.time.Year;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoField;
-import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.PGStatement;
 
 /** Reads PostgreSQL. */
-final class PostgresSourceDialect implements SourceDialect {
-
-    private static final int SCALE_MAX = 1000;
-
-    /** Decimals up to this precision and scale need no check of their size. */
-    private static final int SHORT_DIGITS = 38;
+record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
 
     /** Types whose text is short, though the driver reports no length. */
     private static final Set<String> SHORT_TYPES = Set.of("uuid", "inet", "cidr", "macaddr", "interval", "money");
-
-    @Override
-    public ResultType type(ResultSetMetaData columns, int column) throws SQLException {
-        String name = columns.getColumnTypeName(column);
-        boolean array = columns.getColumnType(column) == Types.ARRAY;
-        int scale = columns.getScale(column);
-        // The driver reports a negative scale as a large one.
-        int precision = scale < 0 || scale > SCALE_MAX ? 0 : columns.getPrecision(column);
-        ResultType type = ResultType.of(kind(array ? name.substring(1) : name), precision, scale);
-        return array ? type.asArray() : type;
-    }
-
-    private static ValueKind kind(String name) {
-        return switch (name) {
-            case "bool" -> ValueKind.BOOLEAN;
-            case "int2", "smallserial" -> ValueKind.INT16;
-            case "int4", "serial" -> ValueKind.INT32;
-            case "int8", "bigserial", "oid" -> ValueKind.INT64;
-            case "float4" -> ValueKind.FLOAT32;
-            case "float8" -> ValueKind.FLOAT64;
-            case "numeric" -> ValueKind.DECIMAL;
-            case "json", "jsonb" -> ValueKind.JSON;
-            case "bytea" -> ValueKind.BYTES;
-            case "date" -> ValueKind.DATE;
-            case "time" -> ValueKind.TIME;
-            case "timetz" -> ValueKind.TIME_WITH_ZONE;
-            case "timestamp" -> ValueKind.TIMESTAMP;
-            case "timestamptz" -> ValueKind.TIMESTAMP_WITH_ZONE;
-            default -> ValueKind.TEXT;
-        };
-    }
-
-    /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
-    @Override
-    public @Nullable Object read(ResultSet row, int column, ValueKind kind) throws SQLException {
-        // The driver decodes short decimals without a string. The text is needed for NaN, infinities and the longest
-        // ones.
-        if (kind == ValueKind.DECIMAL
-                && row.getObject(column) instanceof BigDecimal number
-                && number.scale() >= 0
-                && number.scale() <= SHORT_DIGITS
-                && number.precision() <= SHORT_DIGITS) {
-            return number;
-        }
-        if (!kind.isDated()) {
-            Object value = SourceDialect.super.read(row, column, kind);
-            return LocalTime.MAX.equals(value) || OffsetTime.MAX.equals(value) ? row.getString(column) : value;
-        }
-        String text = row.getString(column);
-        Temporal usual = text == null ? null : UsualText.time(text);
-        if (kind.javaClass().isInstance(usual)) { // The driver takes several times as long.
-            return usual instanceof OffsetDateTime zoned ? zoned.withOffsetSameInstant(ZoneOffset.UTC) : usual;
-        }
-        try {
-            if (!(SourceDialect.super.read(row, column, kind) instanceof Temporal time)) {
-                return null;
-            }
-            return switch (time.get(ChronoField.YEAR)) {
-                case Year.MAX_VALUE -> SpecialDate.INFINITY;
-                case Year.MIN_VALUE -> SpecialDate.NEGATIVE_INFINITY;
-                default -> time;
-            };
-        } catch (DateTimeException e) {
-            return text;
-        }
-    }
-
-    /** The text of an array that does not begin at 1 has its bounds in front. */
-    @Override
-    public @Nullable Object readArray(ResultSet row, int column, ResultType type) throws SQLException {
-        String text = row.getString(column);
-        return text == null || text.startsWith("[") ? text : SourceDialect.super.readArray(row, column, type);
-    }
 
     /** The length of text and bytes is in their header. {@code pg_column_size} is of no use: it is the compressed size. */
     @Override
     public ColumnSize size(ResultSetMetaData columns, int column, String expression) throws SQLException {
         String name = columns.getColumnTypeName(column);
-        ResultType type = type(columns, column);
+        ColumnType type = types.type(columns, column);
         String sql = "octet_length(" + (name.equals("bytea") || name.equals("bpchar") ? expression : asText(expression))
                 + ")";
         return new ColumnSize(
                 SHORT_TYPES.contains(name) ? ColumnSize.SHORT_BYTES : ColumnSize.declaredBytes(columns, column, type),
-                type.array()
+                type.element() != null
                         ? sql + " + CAST(cardinality(" + expression + ") AS bigint) * " + ColumnSize.ELEMENT_BYTES
                         : sql);
     }

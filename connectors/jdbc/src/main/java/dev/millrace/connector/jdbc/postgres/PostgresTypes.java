@@ -3,26 +3,40 @@ package dev.millrace.connector.jdbc.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.dialect.TypeTable;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.DeclaredType;
+import dev.millrace.connector.jdbc.sql.SpecialDate;
 import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
+import dev.millrace.rows.value.UsualText;
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,70 +44,114 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresTypes implements SqlTypes {
 
     static final SqlTypes INSTANCE = new PostgresTypes();
-
-    private static final int MICROS = 6;
     private static final int PRECISION_MAX = 1000;
-    private static final String ARRAY = "[]";
+
+    /** Decimals up to this precision and scale need no check of their size. */
+    private static final int SHORT_DIGITS = 38;
 
     /** Types that cut longer text silently. */
     private static final Map<String, Integer> BYTES_MAX = Map.of("name", PostgresDialect.NAME_BYTES_MAX, "\"char\"", 1);
 
     private static final Pattern FRACTION_OF_A_CENT = Pattern.compile("^[^,]*\\.\\d\\d0*[1-9]\\d*$|\\dE-");
 
+    /** The catalog has the standard names, and results have the short ones. */
+    private static final TypeTable TABLE = new TypeTable()
+            .type("BOOLEAN|BOOL", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
+            .type("SMALLINT|INT2|SMALLSERIAL", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT8, ValueType.INT16)
+            .type("INTEGER|INT4|SERIAL", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
+            .type("BIGINT|INT8|BIGSERIAL", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+            .typeToRead("OID", Kind.WHOLE_NUMBER, 64)
+            .type("REAL|FLOAT4", Kind.FLOAT32, 0, "REAL", ValueType.FLOAT32)
+            .type("DOUBLE PRECISION|FLOAT8", Kind.FLOAT64, 0, "DOUBLE PRECISION", ValueType.FLOAT64)
+            .type("NUMERIC|DECIMAL", Kind.DECIMAL, ColumnType.ANY_SCALE, "NUMERIC", ValueType.DECIMAL)
+            .type("TEXT|CHARACTER VARYING", Kind.TEXT, 0, "TEXT", ValueType.STRING, ValueType.UUID, ValueType.INTERVAL)
+            .type("CHARACTER", Kind.PADDED_TEXT, 1)
+            .type("BYTEA", Kind.BYTES, 0, "BYTEA", ValueType.BYTES)
+            .type("BIT", Kind.BITS, 1)
+            .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
+            .type("TIME( WITHOUT .*)?", Kind.TIME, 6, "TIME", ValueType.TIME)
+            .type("TIME(TZ| WITH .*)", Kind.TIME_WITH_ZONE, 6, "TIME WITH TIME ZONE", ValueType.TIME_WITH_ZONE)
+            .type("TIMESTAMP( WITHOUT .*)?", Kind.TIMESTAMP, 6, "TIMESTAMP", ValueType.LOCAL_TIMESTAMP)
+            .type("TIMESTAMP(TZ| WITH .*)", Kind.TIMESTAMP_WITH_ZONE, 6, "TIMESTAMPTZ", ValueType.TIMESTAMP)
+            .type("INTERVAL( .*)?", Kind.INTERVAL, 6)
+            .type("JSONB?", Kind.JSON, 0, "JSONB", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
+            .nearest("INTERVAL", ValueType.INTERVAL, ValueType.DURATION)
+            .nearest("UUID", ValueType.UUID)
+            .nearest("JSON", ValueType.JSON);
+
     @Override
-    public ColumnType existing(String declaration) {
-        if (declaration.endsWith(ARRAY)) {
-            return ColumnType.arrayOf(
-                    existing(declaration.substring(0, declaration.length() - ARRAY.length())), declaration);
-        }
-        DeclaredType type = DeclaredType.of(declaration);
-        if (type.isInterval()) {
-            return type.interval(type.number(0, MICROS));
-        }
-        return switch (type.words()) {
-            case "NUMERIC" -> type.numbers().isEmpty() ? type.as(Kind.DECIMAL) : type.decimal();
-            case "TEXT" -> type.as(Kind.TEXT);
-            case "BYTEA" -> type.as(Kind.BYTES);
-            case "BIT" -> type.withLength(Kind.BITS, 1);
-            case "TIME WITHOUT TIME ZONE" -> type.withFraction(Kind.TIME, MICROS);
-            case "TIME WITH TIME ZONE" -> type.withFraction(Kind.TIME_WITH_ZONE, MICROS);
-            case "JSONB" -> type.as(Kind.JSON);
-            default -> type.standard();
-        };
+    public TypeTable table() {
+        return TABLE;
     }
 
     @Override
     public String declaration(Column column, List<Column> keys) {
+        String usual = TABLE.declaration(column);
         return switch (column.valueType()) {
-            case INT8, INT16 -> "SMALLINT";
-            case INT32 -> "INTEGER";
-            case INT64 -> "BIGINT";
-            case FLOAT32 -> "REAL";
-            case FLOAT64 -> "DOUBLE PRECISION";
-            case BOOLEAN -> "BOOLEAN";
-            case STRING -> "TEXT";
-            case UUID -> column.wantsNearestType() ? "UUID" : "TEXT";
-            case INTERVAL -> column.wantsNearestType() ? "INTERVAL" : "TEXT";
-            case BYTES -> "BYTEA";
-            case DECIMAL ->
-                column.hasAnyScale() || column.precision() > PRECISION_MAX
-                        ? "NUMERIC"
-                        : "DECIMAL(" + column.precision() + ", " + column.scale() + ")";
-            case DATE -> "DATE";
-            case TIME -> "TIME";
-            case TIME_WITH_ZONE -> "TIME WITH TIME ZONE";
-            case TIMESTAMP, LOCAL_TIMESTAMP -> column.isZoned() ? "TIMESTAMP WITH TIME ZONE" : "TIMESTAMP";
-            case DURATION ->
-                column.wantsNearestType() || ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION
-                        ? "INTERVAL"
-                        : "BIGINT";
-            case JSON -> column.wantsNearestType() ? (column.key() ? "TEXT" : "JSON") : "JSONB";
+            case DECIMAL -> column.precision() > PRECISION_MAX ? "NUMERIC" : usual;
+            case DURATION -> ConnectTypes.logicalType(column.type()) == LogicalType.MICRO_DURATION ? "INTERVAL" : usual;
+            case JSON -> column.wantsNearestType() && column.key() ? "TEXT" : usual;
             case ARRAY ->
                 NearestType.isWanted(column.type().valueSchema())
-                        ? declaration(new Column(column.name(), column.type().valueSchema(), false), keys) + ARRAY
-                        : "JSONB";
-            case MAP, STRUCT -> "JSONB";
+                        ? declaration(new Column(column.name(), column.type().valueSchema(), false), keys) + "[]"
+                        : usual;
+            default -> usual;
         };
+    }
+
+    @Override
+    public ColumnType type(ResultSetMetaData columns, int column) throws SQLException {
+        String name = columns.getColumnTypeName(column);
+        boolean array = columns.getColumnType(column) == Types.ARRAY;
+        int scale = columns.getScale(column);
+        // The driver reports a negative scale as a large one.
+        int precision = scale < 0 || scale > PRECISION_MAX ? 0 : columns.getPrecision(column);
+        boolean isUsers = !name.equals(name.toLowerCase(Locale.ROOT)); // Such as an enum "Date".
+        ColumnType type = TABLE.read(isUsers ? "text" : name.substring(array ? 1 : 0), precision, scale);
+        return array ? ColumnType.arrayOf(type, "") : type;
+    }
+
+    /** The driver returns the infinities and the time 24:00 as the extremes of java.time, and fails at leap days before the year 1. */
+    @Override
+    public @Nullable Object read(ResultSet row, int column, ColumnType type) throws SQLException {
+        Kind kind = type.kind();
+        // The driver decodes short decimals without a string. The text is needed for NaN, infinities and the longest
+        // ones.
+        if (kind == Kind.DECIMAL
+                && row.getObject(column) instanceof BigDecimal number
+                && number.scale() >= 0
+                && number.scale() <= SHORT_DIGITS
+                && number.precision() <= SHORT_DIGITS) {
+            return number;
+        }
+        if (!type.isDated()) {
+            Object value = SqlTypes.super.read(row, column, type);
+            return LocalTime.MAX.equals(value) || OffsetTime.MAX.equals(value) ? row.getString(column) : value;
+        }
+        String text = row.getString(column);
+        Temporal usual = text == null ? null : UsualText.time(text);
+        if (type.javaClass().isInstance(usual)) { // The driver takes several times as long.
+            return usual instanceof OffsetDateTime zoned ? zoned.withOffsetSameInstant(ZoneOffset.UTC) : usual;
+        }
+        try {
+            if (!(SqlTypes.super.read(row, column, type) instanceof Temporal time)) {
+                return null;
+            }
+            return switch (time.get(ChronoField.YEAR)) {
+                case Year.MAX_VALUE -> SpecialDate.INFINITY;
+                case Year.MIN_VALUE -> SpecialDate.NEGATIVE_INFINITY;
+                default -> time;
+            };
+        } catch (DateTimeException e) {
+            return text;
+        }
+    }
+
+    /** The text of an array that does not begin at 1 has its bounds in front. */
+    @Override
+    public @Nullable Object readArray(ResultSet row, int column, ColumnType type) throws SQLException {
+        String text = row.getString(column);
+        return text == null || text.startsWith("[") ? text : SqlTypes.super.readArray(row, column, type);
     }
 
     /** The server keeps days apart from hours, and its own difference of two timestamps has days. */

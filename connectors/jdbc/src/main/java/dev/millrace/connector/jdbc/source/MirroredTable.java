@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.row.RowReader;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
@@ -88,13 +89,7 @@ final class MirroredTable {
         this.obstacle = version.obstacle() != null ? version.obstacle() : obstacleOfKey(planner);
         this.identity = digest(name.parts()
                 + version.identity()
-                + keyColumns().stream()
-                        .map(column -> List.of(
-                                column.name(),
-                                column.type().kind(),
-                                column.type().precision(),
-                                column.type().scale()))
-                        .toList());
+                + keyColumns().stream().map(MirroredTable::identityOf).toList());
         this.columns = digest(new TableDescription(records.schema(), List.of()).text());
         this.replaces =
                 new ConnectHeaders().addString(Mirror.REPLACES, topic.name()).lastWithName(Mirror.REPLACES);
@@ -102,6 +97,16 @@ final class MirroredTable {
 
     static String digest(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Offsets store a digest of this text, so it must never change. */
+    private static List<?> identityOf(ResultColumn key) {
+        ColumnType type = key.type().single();
+        return switch (type.kind()) {
+            case WHOLE_NUMBER -> List.of(key.name(), "INT" + type.size(), 0, 0);
+            case DECIMAL -> List.of(key.name(), type.kind(), type.size(), type.scale());
+            default -> List.of(key.name(), type.kind(), 0, 0);
+        };
     }
 
     private static @Nullable String obstacleOfKey(ScanPlanner planner) {

@@ -19,12 +19,12 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         Relation relation = planner.relation();
         // A schema registry would refuse the field of a later column that is NOT NULL.
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
-        boolean enforcesTypes = planner.dialect().enforcesTypes();
+        boolean enforcesTypes = planner.dialect().types().enforcesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
         RowReader reader = new RowReader(
                 relation.table(),
                 planner.keyColumns(),
-                planner.dialect(),
+                planner.dialect().types(),
                 config.types,
                 relaxes,
                 readsAsStored,

@@ -1,8 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
@@ -10,6 +8,7 @@ import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
 import java.time.Instant;
@@ -94,7 +93,7 @@ record ScanPlanner(
     /** SQLite's times are often in columns of text. */
     private List<ScanPlan> byCursor(ResultColumn cursor, Instant taskStart) {
         if (cursor.type().isDated()
-                || (!dialect.enforcesTypes() && cursor.type().kind() == ValueKind.TEXT)) {
+                || (!dialect.types().enforcesTypes() && cursor.type().kind() == ColumnType.Kind.TEXT)) {
             return byTimestamp(List.of(cursor), uniqueKey(), hasNumberAsKey(), "", taskStart);
         }
         ScanPlan growing = incrementing(sortable(cursor, SourceSettings.CURSOR), Key.NONE);
@@ -165,7 +164,7 @@ record ScanPlanner(
                 key,
                 time.expression() + " IS NOT NULL" + furtherFilter,
                 initial == null ? Key.NONE : Key.of(timestamp.valueAt(initial)));
-        if (dialect.enforcesTypes() && !columns.stream().allMatch(ResultColumn::optional)) {
+        if (dialect.types().enforcesTypes() && !columns.stream().allMatch(ResultColumn::optional)) {
             return List.of(dated);
         }
         return List.of(
@@ -181,7 +180,7 @@ record ScanPlanner(
                     "has no entry for " + relation + "; add one, or set timestamp.column.name");
         }
         for (ResultColumn column : columns) {
-            if (dialect.enforcesTypes() && !column.type().isDated()) {
+            if (dialect.types().enforcesTypes() && !column.type().isDated()) {
                 throw new SettingException(
                         SourceSettings.TIMESTAMP_COLUMNS,
                         "column " + Printable.line(column.name()) + " of " + relation
@@ -193,11 +192,11 @@ record ScanPlanner(
 
     private KeyColumn timeKey(List<ResultColumn> columns) {
         String all = columns.stream().map(this::sql).collect(Collectors.joining(", "));
-        ResultType type = columns.get(0).type();
+        ColumnType type = columns.get(0).type();
         return new KeyColumn(
                 columns.stream().map(ResultColumn::name).collect(Collectors.joining("|")),
                 dialect.sortableMoment(columns.size() == 1 ? all : "COALESCE(" + all + ")"),
-                type.isDated() ? type.kind() : ValueKind.TIMESTAMP,
+                type.isDated() ? type.kind() : ColumnType.Kind.TIMESTAMP,
                 false);
     }
 
@@ -284,7 +283,11 @@ record ScanPlanner(
     }
 
     private KeyColumn keyColumn(ResultColumn column) {
-        return new KeyColumn(column.name(), sql(column), column.type().kind(), !dialect.enforcesTypes());
+        return new KeyColumn(
+                column.name(),
+                sql(column),
+                column.type().kind(),
+                !dialect.types().enforcesTypes());
     }
 
     private String sql(ResultColumn column) {

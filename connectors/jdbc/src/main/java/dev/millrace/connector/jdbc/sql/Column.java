@@ -18,9 +18,6 @@ public record Column(String name, Schema type, boolean key) {
     /** The least precision of a new decimal column, and the most that many programs read. */
     private static final int DECIMAL_PRECISION = 38;
 
-    /** The JDBC source gives this scale, or a larger one, to the values of a column that declares none. */
-    private static final int UNDECLARED_SCALE = 18;
-
     /** Returns whether a new column may be null. */
     public boolean nullable() {
         return !key && type.isOptional();
@@ -34,11 +31,6 @@ public record Column(String name, Schema type, boolean key) {
         return NearestType.isWanted(type);
     }
 
-    /** Returns the same column for text. */
-    public Column asText() {
-        return new Column(name, Schema.STRING_SCHEMA, key);
-    }
-
     /** Returns whether a timestamp comes as text with its zone. */
     public boolean isZoned() {
         return ConnectTypes.logicalType(type) == LogicalType.ZONED_TIMESTAMP;
@@ -47,7 +39,7 @@ public record Column(String name, Schema type, boolean key) {
     /** Returns whether later decimals may have any number of digits before and after the point. */
     public boolean hasAnyScale() {
         return ConnectTypes.logicalType(type) == LogicalType.VARIABLE_SCALE_DECIMAL
-                || (declaredPrecision() == 0 && scale() >= UNDECLARED_SCALE);
+                || (declaredPrecision() == 0 && scale() >= ColumnType.UNDECLARED_SCALE);
     }
 
     /** Returns the digits after the decimal point of a decimal. */

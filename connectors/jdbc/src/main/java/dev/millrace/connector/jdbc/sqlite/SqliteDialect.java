@@ -39,7 +39,7 @@ public final class SqliteDialect implements Dialect {
 
     @Override
     public SourceDialect reading() {
-        return new SqliteSourceDialect();
+        return new SqliteSourceDialect(types());
     }
 
     @Override

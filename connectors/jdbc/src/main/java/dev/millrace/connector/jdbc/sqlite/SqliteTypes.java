@@ -1,15 +1,19 @@
 package dev.millrace.connector.jdbc.sqlite;
 
+import dev.millrace.connector.jdbc.dialect.LooseValues;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.dialect.TypeTable;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.connector.jdbc.sql.DeclaredType;
 import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.Unicode;
 import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -17,8 +21,6 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,56 +38,100 @@ final class SqliteTypes implements SqlTypes {
     private static final int FLOAT64_DIGITS = 15;
     private static final int INT64_DIGITS = 18;
 
-    /** The first of these that a declaration contains decides. */
-    private static final List<Map.Entry<Pattern, Kind>> KINDS = List.of(
-            Map.entry(Pattern.compile(WIDE_DECIMAL), Kind.DECIMAL),
-            Map.entry(Pattern.compile("JSON"), Kind.JSON),
-            Map.entry(Pattern.compile("BOOL"), Kind.BOOLEAN),
-            Map.entry(Pattern.compile("INT"), Kind.WHOLE_NUMBER),
-            Map.entry(Pattern.compile("CHAR|TEXT|CLOB"), Kind.TEXT),
-            Map.entry(Pattern.compile("BLOB|BINARY"), Kind.BYTES),
-            Map.entry(Pattern.compile("REAL|FLOA|DOUB"), Kind.FLOAT64),
-            Map.entry(Pattern.compile("TIMESTAMP|DATETIME"), Kind.TIMESTAMP),
-            Map.entry(Pattern.compile("DATE"), Kind.DATE),
-            Map.entry(Pattern.compile("TIME"), Kind.TIME),
-            Map.entry(Pattern.compile("DECIMAL|NUMERIC"), Kind.DECIMAL));
-
     private static final Pattern KEEPS_TEXT = Pattern.compile("(?is)(?!.*INT)(|.*(CHAR|CLOB|TEXT|BLOB).*)");
     private static final Pattern NUMBER =
             Pattern.compile("\\s*+[-+]?(\\d++(\\.\\d*+)?|\\.\\d++)([eE][-+]?\\d++)?\\s*+");
 
+    private static final Pattern LONG_DECIMAL = Pattern.compile("-?(?=[\\d.]{16})\\d+(\\.\\d+)?");
+
+    /** The first of these words that a declaration contains decides. */
+    private static final TypeTable TABLE = new TypeTable()
+            .type(".*DECIMAL BLOB.*", Kind.DECIMAL, 0)
+            .type(".*JSON.*", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
+            .type(".*BOOL.*", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
+            .type("INTEGER", Kind.WHOLE_NUMBER, 64, "INTEGER", ValueType.INT64, ValueType.DURATION)
+            .type(".*INT.*", Kind.WHOLE_NUMBER, 64, "INTEGER", ValueType.INT8, ValueType.INT16, ValueType.INT32)
+            .type(".*TEXT.*", Kind.TEXT, 0, "TEXT", ValueType.STRING, ValueType.UUID)
+            .type(".*(CHAR|CLOB).*", Kind.TEXT, 0, "TEXT", ValueType.INTERVAL, ValueType.TIME_WITH_ZONE)
+            .type(".*(BLOB|BINARY).*", Kind.BYTES, 0, "BLOB", ValueType.BYTES)
+            .type(".*(REAL|FLOA|DOUB).*", Kind.FLOAT64, 0, "REAL", ValueType.FLOAT32, ValueType.FLOAT64)
+            .type(".*TIMESTAMP.*", Kind.TIMESTAMP, 0, "TIMESTAMP", ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP)
+            .type(".*DATETIME.*", Kind.TIMESTAMP, 0)
+            .type(".*DATE.*", Kind.DATE, 0, "DATE", ValueType.DATE)
+            .type(".*TIME.*", Kind.TIME, 0, "TIME", ValueType.TIME)
+            .type(".*(DECIMAL|NUMERIC).*", Kind.DECIMAL, 0)
+            .typeToRead(".*(DEC|NUM).*", Kind.DECIMAL, 0)
+            .nearest("TEXT", ValueType.DURATION);
+
+    @Override
+    public TypeTable table() {
+        return TABLE;
+    }
+
+    /** SQLite has no arrays, and enforces no size. The sink keeps to the scale of a decimal. */
     @Override
     public ColumnType existing(String declaration) {
-        DeclaredType type = DeclaredType.of(declaration);
-        Kind kind = KINDS.stream()
-                .filter(entry -> entry.getKey().matcher(type.words()).find())
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(Kind.OTHER);
-        return kind == Kind.DECIMAL && type.number(1, 0) > 0
-                ? ColumnType.of(kind, declaration, 0, type.number(1, 0))
-                : type.as(kind);
+        ColumnType type = TABLE.existing(declaration.replace("[]", ""));
+        int scale = type.kind() == Kind.DECIMAL && type.scale() > 0 ? type.scale() : ColumnType.ANY_SCALE;
+        return ColumnType.of(type.kind(), declaration, type.kind() == Kind.WHOLE_NUMBER ? Long.SIZE : 0, scale);
     }
 
     @Override
     public String declaration(Column column, List<Column> keys) {
-        return switch (column.valueType()) {
-            case INT8, INT16, INT32, INT64 -> "INTEGER";
-            case DURATION -> column.wantsNearestType() ? "TEXT" : "INTEGER";
-            case FLOAT32, FLOAT64 -> "REAL";
-            case BOOLEAN -> "BOOLEAN";
-            case STRING, UUID, INTERVAL, TIME_WITH_ZONE -> "TEXT";
-            case BYTES -> "BLOB";
-            case DECIMAL ->
-                column.hasAnyScale()
-                                || column.declaredPrecision() > (column.scale() == 0 ? INT64_DIGITS : FLOAT64_DIGITS)
-                        ? WIDE_DECIMAL
-                        : "NUMERIC";
-            case DATE -> "DATE";
-            case TIME -> "TIME";
-            case TIMESTAMP, LOCAL_TIMESTAMP -> "TIMESTAMP";
-            case JSON, ARRAY, MAP, STRUCT -> "JSON";
+        if (column.valueType() != ValueType.DECIMAL) {
+            return TABLE.declaration(column);
+        }
+        int digitsMax = column.scale() == 0 ? INT64_DIGITS : FLOAT64_DIGITS;
+        return column.hasAnyScale() || column.declaredPrecision() > digitsMax ? WIDE_DECIMAL : "NUMERIC";
+    }
+
+    @Override
+    public @Nullable Object read(ResultSet row, int column, ColumnType type) throws SQLException {
+        Kind kind = type.kind();
+        Object stored = row.getObject(column);
+        if (stored == null || stored instanceof byte[]) {
+            return stored;
+        }
+        if (stored instanceof String text && LooseValues.text(text, row, column) instanceof byte[] bytes) {
+            return bytes;
+        }
+        Object value = stored instanceof Integer number ? (Object) number.longValue() : stored;
+        return switch (kind) {
+            case BOOLEAN -> value instanceof Long number ? LooseValues.bool(number) : value;
+            case DECIMAL -> value instanceof Number || isLongDecimal(value) ? LooseValues.decimal(value) : value;
+            case TEXT, JSON -> value.toString();
+            case TIME -> value instanceof String text ? LooseValues.time(text) : value;
+            case DATE, TIMESTAMP -> SqliteMoments.dated(value, kind);
+            default -> value;
         };
+    }
+
+    /** The sink stores a number with more digits than SQLite keeps as its text. */
+    private static boolean isLongDecimal(Object value) {
+        return value instanceof String text && LONG_DECIMAL.matcher(text).matches();
+    }
+
+    @Override
+    public @Nullable Object readAsStored(ResultSet row, int column, ColumnType type) throws SQLException {
+        Kind kind = type.kind();
+        Object stored = row.getObject(column);
+        Object value = read(row, column, type);
+        if (value == null || value instanceof byte[] || value instanceof Boolean || isStoredAs(value, kind, stored)) {
+            return value;
+        }
+        return stored instanceof Integer number ? (Object) number.longValue() : stored;
+    }
+
+    private static boolean isStoredAs(Object value, Kind kind, Object stored) {
+        if (value instanceof BigDecimal) {
+            // The sink stores a whole decimal as an integer.
+            return stored instanceof Double real ? real != Math.rint(real) : stored instanceof Number;
+        }
+        if (value instanceof LocalDateTime time) {
+            return kind == Kind.TIMESTAMP && SqlText.of(time).equals(stored);
+        }
+        return (value instanceof LocalDate || value instanceof LocalTime)
+                && value.toString().equals(stored);
     }
 
     /** Tables of SQLite often mix types, and their copies do the same. */

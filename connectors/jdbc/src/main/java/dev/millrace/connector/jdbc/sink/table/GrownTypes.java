@@ -17,31 +17,23 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the type to which a column grows. It holds the column's values and a new one. */
 final class GrownTypes {
-
-    private static final Pattern WHOLE = Pattern.compile("(?i)(TINY|SMALL|MEDIUM|BIG)?INT.*");
-    private static final Map<String, Integer> BITS = Map.of("TINY", 8, "SMALL", 16, "MEDIUM", 24, "BIG", 64);
     private static final Set<Kind> NUMBERS =
             EnumSet.of(Kind.BOOLEAN, Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
     private static final int FLOAT64_DIGITS = 15;
     private static final int BOOLEAN_DIGITS = 3;
 
     private final SqlTypes types;
-    private final boolean hasOnlyLongs;
 
     GrownTypes(Dialect dialect) {
         this.types = dialect.types();
-        this.hasOnlyLongs = !dialect.types().enforcesTypes();
     }
 
     /** Returns whether the database would refuse a value that the sink leaves to it. */
@@ -56,7 +48,7 @@ final class GrownTypes {
         if (number == null || (column.kind() != Kind.WHOLE_NUMBER && column.kind() != Kind.BOOLEAN)) {
             return false;
         }
-        return number.toBigInteger().bitLength() > valueBits(column) || (number.signum() < 0 && isUnsigned(column));
+        return number.toBigInteger().bitLength() > valueBits(column) || (number.signum() < 0 && column.isUnsigned());
     }
 
     private static boolean isTime(String text) {
@@ -103,7 +95,7 @@ final class GrownTypes {
 
     /** SQLite's NUMERIC and its DECIMAL BLOB differ only in their names. */
     private boolean isSame(ColumnType wider, ColumnType column) {
-        return holds(column, wider) && (!hasOnlyLongs || wider.name().equalsIgnoreCase(column.name()));
+        return holds(column, wider) && (types.enforcesTypes() || wider.name().equalsIgnoreCase(column.name()));
     }
 
     private Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
@@ -140,7 +132,7 @@ final class GrownTypes {
         boolean isWhole = kind == Kind.WHOLE_NUMBER || kind == Kind.BOOLEAN;
         return switch (wide.kind()) {
             case WHOLE_NUMBER ->
-                isWhole && valueBits(wide) >= valueBits(narrow) && (!isUnsigned(wide) || isUnsigned(narrow));
+                isWhole && valueBits(wide) >= valueBits(narrow) && (!wide.isUnsigned() || narrow.isUnsigned());
             case DECIMAL ->
                 NUMBERS.contains(kind)
                         && ((wide.size() == 0 && wide.scale() == ColumnType.ANY_SCALE)
@@ -197,18 +189,7 @@ final class GrownTypes {
     }
 
     /** Returns the bits of a whole number without its sign. */
-    private int valueBits(ColumnType type) {
-        Matcher name = WHOLE.matcher(type.name());
-        if (type.kind() == Kind.BOOLEAN || !name.matches()) {
-            return type.kind() == Kind.BOOLEAN ? Byte.SIZE - 1 : Short.SIZE;
-        }
-        int bits = hasOnlyLongs
-                ? Long.SIZE
-                : BITS.getOrDefault(String.valueOf(name.group(1)).toUpperCase(Locale.ROOT), Integer.SIZE);
-        return isUnsigned(type) ? bits : bits - 1;
-    }
-
-    private boolean isUnsigned(ColumnType type) {
-        return !hasOnlyLongs && type.name().toUpperCase(Locale.ROOT).contains(" UNSIGNED");
+    private static int valueBits(ColumnType type) {
+        return (type.kind() == Kind.WHOLE_NUMBER ? type.size() : Byte.SIZE) - 1;
     }
 }

@@ -2,8 +2,11 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.sink.table.TableNote.Omitted;
 import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.DefinedTable;
@@ -150,8 +153,11 @@ final class TableCreation {
     /** MySQL's usual id is a decimal by its range, and other engines number only their own integers. */
     private boolean isUnsignedId(ColumnDefinition column) {
 
-        return !own
-                && column.type().matches("bigint(\\(\\d+\\))? unsigned")
+        Dialect source = own ? null : Dialects.named(defined.table().engine());
+        ColumnType type = source == null ? null : source.types().existing(column.type());
+        return type != null
+                && type.isUnsigned()
+                && type.size() == Long.SIZE + 1
                 && (column.sequence() != null
                         || defined.table().constraints().stream()
                                 .anyMatch(each ->

@@ -1,13 +1,14 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.Printable;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
+import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 
 /**
@@ -18,7 +19,7 @@ import org.apache.kafka.connect.errors.ConnectException;
  * @param expression its SQL
  * @param mixesTypes whether the column may hold values of any type, which sort by their type first
  */
-public record KeyColumn(String name, String expression, ValueKind kind, boolean mixesTypes) {
+public record KeyColumn(String name, String expression, Kind kind, boolean mixesTypes) {
 
     /** These begin the text of a value whose type is not that of its column. */
     private static final String MARK = "stored ";
@@ -28,15 +29,13 @@ public record KeyColumn(String name, String expression, ValueKind kind, boolean 
     private static final String FLOAT = MARK + "float:";
 
     /** Returns whether values of the type compare as equal after their way through text. */
-    public static boolean supports(ResultType type) {
-        return switch (type.kind()) {
-            case BOOLEAN, FLOAT32, FLOAT64, JSON -> false;
-            default -> !type.array();
-        };
+    public static boolean supports(ColumnType type) {
+        return !Set.of(Kind.BOOLEAN, Kind.FLOAT32, Kind.FLOAT64, Kind.JSON, Kind.ARRAY)
+                .contains(type.kind());
     }
 
     String selected(SourceDialect dialect) {
-        return mixesTypes || isNumber() || kind == ValueKind.BYTES ? expression : dialect.asText(expression);
+        return mixesTypes || isNumber() || kind == Kind.BYTES ? expression : dialect.asText(expression);
     }
 
     Object read(ResultSet row, int column) throws SQLException {
@@ -51,7 +50,7 @@ public record KeyColumn(String name, String expression, ValueKind kind, boolean 
         if (mixesTypes) {
             return marked(value);
         }
-        if (kind == ValueKind.BYTES) {
+        if (kind == Kind.BYTES) {
             return HexFormat.of().formatHex(row.getBytes(column));
         }
         String text = row.getString(column);
@@ -66,10 +65,10 @@ public record KeyColumn(String name, String expression, ValueKind kind, boolean 
 
     private String marked(Object value) {
         if (value instanceof byte[] bytes) {
-            return (kind == ValueKind.BYTES ? "" : BYTES) + HexFormat.of().formatHex(bytes);
+            return (kind == Kind.BYTES ? "" : BYTES) + HexFormat.of().formatHex(bytes);
         }
         if (value instanceof String text) {
-            return isNumber() || kind == ValueKind.BYTES || text.startsWith(MARK) ? TEXT + text : text;
+            return isNumber() || kind == Kind.BYTES || text.startsWith(MARK) ? TEXT + text : text;
         }
         return FLOAT + value;
     }
@@ -93,7 +92,7 @@ public record KeyColumn(String name, String expression, ValueKind kind, boolean 
         if (isNumber()) {
             return value instanceof String text ? number(text) : value;
         }
-        return kind == ValueKind.BYTES ? HexFormat.of().parseHex(value.toString()) : value.toString();
+        return kind == Kind.BYTES ? HexFormat.of().parseHex(value.toString()) : value.toString();
     }
 
     private BigDecimal number(String text) {
@@ -106,9 +105,6 @@ public record KeyColumn(String name, String expression, ValueKind kind, boolean 
     }
 
     private boolean isNumber() {
-        return switch (kind) {
-            case INT8, INT16, INT32, INT64, DECIMAL -> true;
-            default -> false;
-        };
+        return kind == Kind.WHOLE_NUMBER || kind == Kind.DECIMAL;
     }
 }

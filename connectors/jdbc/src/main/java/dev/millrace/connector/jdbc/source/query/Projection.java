@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +12,7 @@ import java.util.Map;
  * @param visible the result of {@code SELECT *} when the relation was described
  * @param surveyed the types that the values have shown, by column
  */
-record Projection(String sql, List<ResultColumn> visible, Map<String, ResultType> surveyed) {
+record Projection(String sql, List<ResultColumn> visible, Map<String, ColumnType> surveyed) {
 
     static final String VISIBLE = Relation.ALIAS + ".*";
 

@@ -3,11 +3,11 @@ package dev.millrace.connector.jdbc.source.query;
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.dialect.ResultType;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.Survey;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Range;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
@@ -125,7 +125,7 @@ public record Relations(Session session, Dialect dialect) {
         return new Relation(table, sql, all.widened(columns), all, primaryKey, enums, parents, rowId(table));
     }
 
-    private Map<String, ResultType> survey(String from, List<ResultColumn> columns, Map<String, TableColumn> declared) {
+    private Map<String, ColumnType> survey(String from, List<ResultColumn> columns, Map<String, TableColumn> declared) {
         Map<String, Survey> surveys = new LinkedHashMap<>();
         for (ResultColumn column : columns) {
             TableColumn known = declared.get(column.name());
@@ -147,11 +147,11 @@ public record Relations(Session session, Dialect dialect) {
                 + Relation.from(null, "SELECT " + listOf(surveys.keySet()) + from + " LIMIT " + SURVEYED_ROWS_MAX);
         return session.query(Sql.of(query), row -> {
             row.next();
-            Map<String, ResultType> types = new HashMap<>();
+            Map<String, ColumnType> types = new HashMap<>();
             int column = 1;
             for (Map.Entry<String, Survey> survey : surveys.entrySet()) {
                 String summary = row.getString(column++);
-                ResultType widest =
+                ColumnType widest =
                         summary == null ? null : survey.getValue().widest().apply(summary);
                 if (widest != null) {
                     types.put(survey.getKey(), widest);
@@ -190,14 +190,12 @@ public record Relations(Session session, Dialect dialect) {
     public long estimateRows(Relation relation) {
         TableName table = relation.table();
         String estimate = session.dialect().rowEstimateQuery();
-        Sql query;
-        if (table != null && session.dialect().countsQuickly()) {
-            query = Sql.of("SELECT COUNT(*)" + relation.from());
-        } else if (table != null && estimate != null && table.parts().size() == 2) {
-            query = new Sql(estimate, List.copyOf(table.parts()));
-        } else {
+        if (table == null || (estimate != null && table.schema() == null)) {
             return -1;
         }
+        Sql query = estimate == null
+                ? Sql.of("SELECT COUNT(*)" + relation.from())
+                : new Sql(estimate, List.copyOf(table.parts()));
         try {
             return session.query(query, rows -> rows.next() ? rows.getLong(1) : -1);
         } catch (JdbiException e) {

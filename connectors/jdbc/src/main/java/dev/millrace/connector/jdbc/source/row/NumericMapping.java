@@ -1,7 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
@@ -25,15 +25,15 @@ public enum NumericMapping {
     private static final int FLOAT64_DIGITS = 15;
 
     /** Returns whether the field of a column holds decimals of any scale. */
-    boolean hasAnyScale(ResultType column) {
-        return this == EXACT && column.kind() == ValueKind.DECIMAL && column.precision() == 0;
+    boolean hasAnyScale(ColumnType column) {
+        return this == EXACT && column.kind() == Kind.DECIMAL && column.size() == 0;
     }
 
-    FieldType fieldType(ResultType column) {
+    FieldType fieldType(ColumnType column) {
         if (hasAnyScale(column)) {
             return FieldType.variableScaleDecimal();
         }
-        int digits = column.precision() == 0 ? Integer.MAX_VALUE : column.precision();
+        int digits = column.size() == 0 ? Integer.MAX_VALUE : column.size();
         if (this != NONE && this != EXACT && column.scale() == 0 && digits <= INT64_DIGITS) {
             return wholeNumber(digits);
         }
@@ -50,8 +50,8 @@ public enum NumericMapping {
             return of(SchemaBuilder.string(), BigDecimal::toPlainString);
         }
         SchemaBuilder decimal = Decimal.builder(column.scale());
-        if (column.precision() > 0) {
-            decimal.parameter("connect.decimal.precision", String.valueOf(column.precision())); // For Avro.
+        if (column.size() > 0) {
+            decimal.parameter("connect.decimal.precision", String.valueOf(column.size())); // For Avro.
         }
         return of(decimal, value -> value.setScale(column.scale()));
     }

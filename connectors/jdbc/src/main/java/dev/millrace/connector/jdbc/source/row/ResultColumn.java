@@ -1,7 +1,9 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
+import dev.millrace.connector.jdbc.dialect.Matrix;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.Printable;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -13,7 +15,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** A column of a query's result. */
-public record ResultColumn(String name, ResultType type, boolean optional) {
+public record ResultColumn(String name, ColumnType type, boolean optional) {
 
     /**
      * Describes the first columns of a result.
@@ -25,7 +27,8 @@ public record ResultColumn(String name, ResultType type, boolean optional) {
         Map<String, ResultColumn> columns = new LinkedHashMap<>();
         for (int i = 1; i <= count; i++) {
             String name = result.getColumnLabel(i);
-            if (columns.put(name, new ResultColumn(name, dialect.type(result, i), !required.contains(name))) != null) {
+            if (columns.put(name, new ResultColumn(name, dialect.types().type(result, i), !required.contains(name)))
+                    != null) {
                 throw new ConnectException("two columns are named '" + Printable.line(name) + "'; rename one with AS");
             }
         }
@@ -33,16 +36,16 @@ public record ResultColumn(String name, ResultType type, boolean optional) {
     }
 
     boolean holds(@Nullable Object value) {
-        if (value == null) {
-            return optional;
-        }
-        return type.array() ? value instanceof List : type.holds(value);
+        return value == null ? optional : type.holds(value);
     }
 
     /** Returns this column with a type that holds the value. */
     ResultColumn holding(@Nullable Object value) {
         return value == null
                 ? new ResultColumn(name, type, true)
-                : new ResultColumn(name, ResultType.holding(value), optional);
+                : new ResultColumn(
+                        name,
+                        value instanceof Matrix ? ColumnType.read(Kind.JSON) : ColumnType.holding(value),
+                        optional);
     }
 }

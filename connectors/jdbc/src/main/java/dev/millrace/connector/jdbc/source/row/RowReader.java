@@ -1,9 +1,9 @@
 package dev.millrace.connector.jdbc.source.row;
 
 import dev.millrace.connector.jdbc.dialect.Matrix;
-import dev.millrace.connector.jdbc.dialect.ResultType;
-import dev.millrace.connector.jdbc.dialect.SourceDialect;
-import dev.millrace.connector.jdbc.dialect.SpecialDate;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.SpecialDate;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
@@ -42,7 +42,7 @@ public final class RowReader {
 
     private interface Cells {
         @Nullable
-        Object get(int index, ResultType type) throws SQLException;
+        Object get(int index, ColumnType type) throws SQLException;
     }
 
     private record Slot(ResultColumn column, TypeMapping mapping) {}
@@ -54,7 +54,7 @@ public final class RowReader {
 
     private final @Nullable TableName table;
     private final Set<String> keyColumns;
-    private final SourceDialect dialect;
+    private final SqlTypes sqlTypes;
     private final TypeMapping mapping;
     private final boolean relaxes;
     private final boolean readsAsStored;
@@ -80,7 +80,7 @@ public final class RowReader {
     public RowReader(
             @Nullable TableName table,
             Set<String> keyColumns,
-            SourceDialect dialect,
+            SqlTypes sqlTypes,
             TypeMapping mapping,
             boolean relaxes,
             boolean readsAsStored,
@@ -90,7 +90,7 @@ public final class RowReader {
         this.relaxes = relaxes;
         this.table = table;
         this.keyColumns = keyColumns;
-        this.dialect = dialect;
+        this.sqlTypes = sqlTypes;
         this.mapping = mapping;
     }
 
@@ -120,18 +120,20 @@ public final class RowReader {
     }
 
     private boolean mayBecomeNull(ResultColumn column) {
-        boolean turnsZeroIntoNull = dialect.hasZeroDates() && column.type().isDated() && !mapping.keepsTimes();
+        boolean turnsZeroIntoNull = sqlTypes.hasZeroDates() && column.type().isDated() && !mapping.keepsTimes();
         return (relaxes || turnsZeroIntoNull || nulled.contains(column.name())) && !keyColumns.contains(column.name());
     }
 
     /** Reads the current row. */
     public Struct read(ResultSet row) throws SQLException {
-        return read((i, type) -> value(row, i + 1, type), (i, type) -> row.getString(i + 1));
+        return read(
+                (i, type) -> readsAsStored ? sqlTypes.readAsStored(row, i + 1, type) : sqlTypes.read(row, i + 1, type),
+                (i, type) -> row.getString(i + 1));
     }
 
-    /** Reads a row whose values have the forms that {@link SourceDialect#decoded} takes. */
+    /** Reads a row whose values have the forms that {@link SqlTypes#decoded} takes. */
     public Struct read(@Nullable Object[] row) throws SQLException {
-        return read((i, type) -> dialect.decoded(row[i], type.kind()), (i, type) -> String.valueOf(row[i]));
+        return read((i, type) -> sqlTypes.decoded(row[i], type), (i, type) -> String.valueOf(row[i]));
     }
 
     private Struct read(Cells typed, Cells texts) throws SQLException {
@@ -173,15 +175,6 @@ public final class RowReader {
             shape.setters().get(i).set(struct, values[i]);
         }
         return struct;
-    }
-
-    private @Nullable Object value(ResultSet row, int column, ResultType type) throws SQLException {
-        if (type.array()) {
-            return dialect.readArray(row, column, type);
-        }
-        return readsAsStored
-                ? StoredValues.read(dialect, row, column, type.kind())
-                : dialect.read(row, column, type.kind());
     }
 
     private static String document(Matrix matrix, ResultColumn column) {

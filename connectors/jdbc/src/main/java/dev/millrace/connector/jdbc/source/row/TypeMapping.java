@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source.row;
 
-import dev.millrace.connector.jdbc.dialect.ResultType;
-import dev.millrace.connector.jdbc.dialect.SpecialDate;
-import dev.millrace.connector.jdbc.dialect.ValueKind;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
+import dev.millrace.connector.jdbc.sql.SpecialDate;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Times;
@@ -18,6 +18,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.util.Date;
 import java.util.function.UnaryOperator;
+import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Time;
 import org.jspecify.annotations.Nullable;
@@ -56,42 +57,38 @@ public record TypeMapping(
         return granularity == TimestampGranularity.EXACT || granularity.keepsLocalTimes();
     }
 
-    FieldType fieldType(ResultType column) {
-        FieldType type =
-                switch (column.kind()) {
-                    case BOOLEAN -> FieldType.unchanged(SchemaBuilder.bool());
-                    case INT8 -> FieldType.unchanged(SchemaBuilder.int8());
-                    case INT16 -> FieldType.unchanged(SchemaBuilder.int16());
-                    case INT32 -> FieldType.unchanged(SchemaBuilder.int32());
-                    case INT64 -> FieldType.unchanged(SchemaBuilder.int64());
-                    case FLOAT32 -> FieldType.unchanged(SchemaBuilder.float32());
-                    case FLOAT64 -> FieldType.unchanged(SchemaBuilder.float64());
-                    case DECIMAL -> numeric.fieldType(column);
-                    case TEXT -> FieldType.unchanged(SchemaBuilder.string());
-                    case JSON -> FieldType.unchanged(ConnectTypes.builder(LogicalType.JSON));
-                    case BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
-                    case DATE ->
-                        hasInfiniteDates
-                                ? infiniteDates()
-                                : new FieldType(ConnectTypes.builder(LogicalType.CONNECT_DATE), this::date);
-                    case TIME ->
-                        keepsTimes()
-                                ? FieldType.exact(LogicalType.ISO_TIME)
-                                : FieldType.of(Time.builder(), LocalTime.class, TypeMapping::timeOfDay);
-                    case TIME_WITH_ZONE ->
-                        keepsTimes()
-                                ? FieldType.exact(LogicalType.ZONED_TIME)
-                                : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
-                    case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
-                        if (granularity.keepsLocalTimes() && column.kind() == ValueKind.TIMESTAMP) {
-                            FieldType local = FieldType.exact(LogicalType.ISO_TIMESTAMP);
-                            yield new FieldType(local.schema(), value -> localTimestamp(value, local.conversion()));
-                        }
-                        FieldType instants = granularity.fieldType(zone);
-                        yield new FieldType(instants.schema(), value -> timestamp(value, instants.conversion()));
-                    }
-                };
-        return column.array() ? type.asArray() : type;
+    FieldType fieldType(ColumnType column) {
+        return switch (column.kind()) {
+            case BOOLEAN -> FieldType.unchanged(SchemaBuilder.bool());
+            case WHOLE_NUMBER -> FieldType.unchanged(new SchemaBuilder(ConnectSchema.schemaType(column.javaClass())));
+            case ARRAY -> fieldType(column.single()).asArray();
+            case FLOAT32 -> FieldType.unchanged(SchemaBuilder.float32());
+            case FLOAT64 -> FieldType.unchanged(SchemaBuilder.float64());
+            case DECIMAL -> numeric.fieldType(column);
+            case TEXT, PADDED_TEXT, BITS, INTERVAL, ENUM, OTHER -> FieldType.unchanged(SchemaBuilder.string());
+            case JSON -> FieldType.unchanged(ConnectTypes.builder(LogicalType.JSON));
+            case BYTES, PADDED_BYTES -> FieldType.unchanged(SchemaBuilder.bytes());
+            case DATE ->
+                hasInfiniteDates
+                        ? infiniteDates()
+                        : new FieldType(ConnectTypes.builder(LogicalType.CONNECT_DATE), this::date);
+            case TIME ->
+                keepsTimes()
+                        ? FieldType.exact(LogicalType.ISO_TIME)
+                        : FieldType.of(Time.builder(), LocalTime.class, TypeMapping::timeOfDay);
+            case TIME_WITH_ZONE ->
+                keepsTimes()
+                        ? FieldType.exact(LogicalType.ZONED_TIME)
+                        : FieldType.of(Time.builder(), OffsetTime.class, TypeMapping::timeOfDayInUtc);
+            case TIMESTAMP, TIMESTAMP_WITH_ZONE -> {
+                if (granularity.keepsLocalTimes() && column.kind() == Kind.TIMESTAMP) {
+                    FieldType local = FieldType.exact(LogicalType.ISO_TIMESTAMP);
+                    yield new FieldType(local.schema(), value -> localTimestamp(value, local.conversion()));
+                }
+                FieldType instants = granularity.fieldType(zone);
+                yield new FieldType(instants.schema(), value -> timestamp(value, instants.conversion()));
+            }
+        };
     }
 
     /** This is a number like Connect's date, so a schema registry takes both in one topic. */

@@ -2,8 +2,8 @@ package dev.millrace.connector.jdbc.source.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connector.jdbc.dialect.ValueKind;
 import dev.millrace.connector.jdbc.h2.H2Dialect;
+import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ class TimestampColumnTest {
         "TIMESTAMP_WITH_ZONE, 2024-10-27T00:30:00.5Z, 2024-10-27 00:30:00+00",
         "DATE, 2024-03-01T23:30:00Z, 2024-03-02"
     })
-    void stays_before_every_value_that_can_still_be_written(ValueKind kind, Instant now, String expected) {
+    void stays_before_every_value_that_can_still_be_written(Kind kind, Instant now, String expected) {
         TimestampColumn column = new TimestampColumn(kind, ZoneId.of("Europe/Berlin"), new H2Dialect().reading());
         assertThat(column.lowestValueFrom(now)).isEqualTo(expected);
     }

@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc;
 import static dev.millrace.connector.jdbc.SourceFixture.Sample.EXACT;
 import static dev.millrace.connector.jdbc.SourceFixture.Sample.OTHER_TYPE;
 
+import dev.millrace.rows.type.LogicalType;
+import dev.millrace.testing.Sample;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -10,11 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
-class PostgresSourceTypesTest extends SourceFixture {
+class PostgresRoundTripTest extends RoundTripSuite {
 
     private static final String UUID_TEXT = "0190a6f0-7c1e-7000-8000-000000000001";
 
     static final String[] TYPES = {"create type mood as enum ('sad', 'glad')", "create domain price as numeric(6, 2)"};
+
     static final Sample[] SAMPLES = {
         new Sample("boolean", "true", true),
         new Sample("smallint", "-2", (short) -2),
@@ -30,16 +33,17 @@ class PostgresSourceTypesTest extends SourceFixture {
         new Sample("money", "1234.5", "$1,234.50"),
         new Sample("text", "'ü😀'", "ü😀"),
         new Sample("bytea", "'\\x00ff'", new byte[] {0, -1}),
-        new Sample("date", "'1500-02-28'", at("1500-02-28T00:00:00Z")),
+        new Sample("date", "'1500-02-28'", at("1500-02-28T00:00:00Z")).as(LogicalType.CONNECT_DATE),
         new Sample("date", "'-infinity'", at("0001-01-01T00:00:00Z"), EXACT),
-        new Sample("time", "'10:00:01.5'", at("1970-01-01T10:00:01.5Z")),
-        new Sample("timetz", "'10:00+02'", at("1970-01-01T08:00:00Z"), EXACT),
-        new Sample("timestamp", "'2024-03-10 02:30'", at("2024-03-09T17:30:00Z")),
-        new Sample("timestamptz", "'2024-03-10 02:30+01'", at("2024-03-10T01:30:00Z")),
+        new Sample("time", "'10:00:01.5'", at("1970-01-01T10:00:01.5Z")).as(LogicalType.CONNECT_TIME),
+        new Sample("timetz", "'10:00+02'", at("1970-01-01T08:00:00Z"), EXACT).as(LogicalType.CONNECT_TIME),
+        new Sample("timestamp", "'2024-03-10 02:30'", at("2024-03-09T17:30:00Z")).as(LogicalType.CONNECT_TIMESTAMP),
+        new Sample("timestamptz", "'2024-03-10 02:30+01'", at("2024-03-10T01:30:00Z"))
+                .as(LogicalType.CONNECT_TIMESTAMP),
         new Sample("timestamptz", "'infinity'", at("9999-12-31T00:00:00Z"), EXACT),
         new Sample("interval", "'2 days'", "2 days"),
         new Sample("uuid", "'" + UUID_TEXT + "'", UUID_TEXT),
-        new Sample("jsonb", "'{\"a\":1}'", "{\"a\": 1}"),
+        new Sample("jsonb", "'{\"a\":1}'", "{\"a\": 1}").as(LogicalType.JSON),
         new Sample("mood", "'glad'", "glad"),
         new Sample("bit(3)", "'101'", "101"),
         new Sample("xml", "'<a/>'", "<a/>"),
@@ -80,15 +84,8 @@ class PostgresSourceTypesTest extends SourceFixture {
         new Sample("timestamptz[]", "'{2024-03-10 02:30+01}'", List.of(at("2024-03-10T01:30:00Z")))
     };
 
-    PostgresSourceTypesTest() {
-        super(TestDatabase.POSTGRESQL);
-    }
-
-    @Test
-    void reads_each_type() {
-        sql(TYPES);
-
-        assertArrive(SAMPLES);
+    PostgresRoundTripTest() {
+        super(TestDatabase.POSTGRESQL, SAMPLES, TYPES);
     }
 
     @Test

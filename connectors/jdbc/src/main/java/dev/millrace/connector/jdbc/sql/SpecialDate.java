@@ -1,4 +1,4 @@
-package dev.millrace.connector.jdbc.dialect;
+package dev.millrace.connector.jdbc.sql;
 
 /** Values of date and timestamp columns that no calendar has. */
 public enum SpecialDate {
