@@ -1,12 +1,27 @@
 package dev.millrace.connector.jdbc;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.Dialects;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DatabaseMetaData;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 @AnalyzeClasses(packages = "dev.millrace.connector.jdbc", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -87,6 +102,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule a_plugin_sees_the_connect_api_and_its_own_libraries = classes()
+            .that()
+            .resideOutsideOfPackages(databases())
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -100,11 +117,72 @@ class ArchitectureTest {
                     "org.apache.kafka.common.config..",
                     "org.apache.kafka.common.metrics",
                     "org.jdbi..",
-                    "org.h2..",
-                    "org.postgresql..",
-                    "org.mariadb..",
-                    "com.github.shyiko.mysql.binlog..",
-                    "com.github.luben.zstd",
                     "org.slf4j..",
                     "org.jspecify..");
+
+    /** Returns the package of each registered database. */
+    private static String[] databases() {
+        return Dialects.all().stream()
+                .map(dialect -> dialect.getClass().getPackageName() + "..")
+                .toArray(String[]::new);
+    }
+
+    /** A database's package may also use its driver. */
+    @ArchTest
+    static final ArchRule a_database_sees_no_more_of_millrace_and_kafka_than_its_plugin = noClasses()
+            .that()
+            .resideInAnyPackage(databases())
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.millrace..", "org.apache.kafka..")
+                    .and(resideOutsideOfPackages(
+                            "dev.millrace.connector.jdbc..",
+                            "dev.millrace.connector.support",
+                            "dev.millrace.rows..",
+                            "org.apache.kafka.connect..")));
+
+    @ArchTest
+    static void no_class_of_a_database_is_used_outside_its_package(JavaClasses all) {
+        for (String database : databases()) {
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage(database)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(database)
+                    .because("other code asks the Dialect what the database can do")
+                    .check(all);
+        }
+    }
+
+    @ArchTest
+    static final ArchRule only_a_database_asks_for_its_product = noClasses()
+            .that()
+            .resideOutsideOfPackages(databases())
+            .should()
+            .callMethod(DatabaseMetaData.class, "getDatabaseProductName")
+            .orShould()
+            .callMethod(DatabaseMetaData.class, "getDriverName");
+
+    /** A sentence for users may name a database. A text without a blank is a name, a URL or a pattern to compare with. */
+    @Test
+    void no_name_or_url_of_a_database_is_tested_outside_its_package() throws IOException {
+        Path root = Path.of("src/main/java");
+        List<Path> files;
+        try (Stream<Path> tree = Files.walk(root)) {
+            files = tree.filter(Files::isRegularFile).toList();
+        }
+        for (Dialect dialect : Dialects.all()) {
+            Path own = root.resolve(dialect.getClass().getPackageName().replace('.', '/'));
+            String names = Stream.concat(Stream.of(dialect.name()), dialect.aliases().stream())
+                    .collect(Collectors.joining("|"));
+            Pattern literal = Pattern.compile("(?i)\"[^\"\\s]*\\b(" + names + ")\\b[^\"\\s]*\"");
+            for (Path file :
+                    files.stream().filter(each -> !each.startsWith(own)).toList()) {
+                assertThat(Files.readAllLines(file))
+                        .as("%s", file)
+                        .filteredOn(literal.asPredicate())
+                        .isEmpty();
+            }
+        }
+    }
 }

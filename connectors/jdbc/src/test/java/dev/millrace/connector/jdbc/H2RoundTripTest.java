@@ -58,12 +58,15 @@ class H2RoundTripTest extends RoundTripSuite {
 
     @Override
     String text(String column, String type) {
+        if (type.equals("timestamp with time zone")) {
+            return column + " at time zone 'UTC'"; // A record has the moment, without its offset.
+        }
         return type.equals("blob") ? "rawtohex(" + column + ")" : column;
     }
 
-    /** The sink refuses a number with more digits than PostgreSQL holds. */
+    /** The sink refuses a number with more digits than PostgreSQL holds, and H2 the text of a ROW. */
     @Override
     Set<String> unwritable() {
-        return Set.of("1e2000000");
+        return Set.of("1e2000000", "row(1, 'a')");
     }
 }
