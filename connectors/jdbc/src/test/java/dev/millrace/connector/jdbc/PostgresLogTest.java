@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
@@ -238,6 +239,41 @@ class PostgresLogTest extends LogFixture {
                         "insert into t values (21, 'c')",
                         "drop table brief")))
                 .isEqualTo("21=c READ_AMID_CHANGES 11=a COMPARE_ASIDE");
+    }
+
+    private void partitionTable() {
+        sql(
+                "drop table t",
+                "create table t (id int primary key, v text) partition by list (id)",
+                "create table one partition of t for values in (1)",
+                "insert into t values (1, 'a')");
+    }
+
+    @Test
+    void a_new_partition_is_no_reason_to_read_the_others() {
+        partitionTable();
+
+        assertThat(words(after(
+                        "create table two partition of t for values in (2); insert into t values (2, 'b')",
+                        "create table three (like t); alter table t attach partition three for values in (3)")))
+                .isEqualTo("2=b");
+        sql("create table four partition of t for values in (4); insert into t values (3, 'c'), (4, 'd')");
+        assertThat(words(until("4=d"))).isEqualTo("3=c 4=d");
+        stop();
+        assertThat(words(run())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            create table p (like t); insert into p values (2, 'b'); alter table t attach partition p default | 1=a 2=b
+            create table p (like t) partition by list (id); create table q partition of p default; insert into p values (2, 'b'); alter table t attach partition p default | 1=a 2=b
+            create table p partition of t default; insert into t values (2, 'b'); commit; truncate p | 1=a
+            create table p partition of t default; insert into t values (2, 'b'); alter table t detach partition one | 2=b
+            """)
+    void rows_that_come_or_go_with_a_partition_are_noticed(String change, String rows) {
+        partitionTable();
+
+        assertThat(words(after(change))).contains("READ_AMID_CHANGES " + rows + " COMPARE_ASIDE");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
@@ -11,12 +12,14 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.header.ConnectHeaders;
@@ -139,7 +142,7 @@ final class MirroredTable {
      *
      * @param wasFollowed false if the table has been missing since
      */
-    void continueAt(Map<String, ?> offset, boolean wasFollowed) {
+    void continueAt(Map<String, ?> offset, boolean wasFollowed, ChangeLog log) throws SQLException {
         // A column may get its first type back when only some rows were sent in the second. A target makes it again,
         // and needs them all.
         boolean isUnfinished =
@@ -154,7 +157,9 @@ final class MirroredTable {
             return;
         }
         State before = State.valueOf(String.valueOf(offset.get(STATE)));
-        if (digest(version.definition()).equals(offset.get(DEFINITION))) {
+        Predicate<String> isStored = definition -> digest(definition).equals(offset.get(DEFINITION));
+        if (isStored.test(version.definition())
+                || (before == State.EQUAL && log.hasOnlyNewPartitions(name, isStored))) {
             state = before;
             progress = new HashMap<>(offset);
             progress.keySet().removeAll(offset().keySet());

@@ -122,7 +122,8 @@ final class MirroredTables {
                     var planner =
                             new ScanPlanner(config, relations.session().dialect(), name, inheritance.relationOf(name));
                     table = new MirroredTable(planner, topic, definitions.of(name, topic.name()), version);
-                    table.continueAt(out.offset(Mirror.tablePartition(topic.name())), stored.contains(topic.name()));
+                    table.continueAt(
+                            out.offset(Mirror.tablePartition(topic.name())), stored.contains(topic.name()), log);
                 }
                 described.put(name.name(), table);
             } catch (JdbiException e) {

@@ -47,8 +47,8 @@ final class Decoder {
     /** The last message but for remarks, if it was one. */
     private Message.@Nullable Layout lastLayout;
 
-    /** The second event of the last message. */
-    private @Nullable LogEvent owed;
+    /** The table of the last layout, if that was of an unknown partition. The next look at the catalog may find it. */
+    private @Nullable LoggedTable doubted;
 
     private long aheadBytes;
     private long lsn;
@@ -124,7 +124,7 @@ final class Decoder {
         if (message instanceof Message.Layout layout) {
             layouts.put(layout.table(), layout);
             if (parent != null && isUnknownPartition(layout.table(), parent)) {
-                owed = new LogEvent.Untold(List.of(parent.name()));
+                doubted = parent;
                 return new LogEvent.Altered();
             }
             PublishedTable table = tables.get(layout.table());
@@ -157,8 +157,10 @@ final class Decoder {
     /** Returns null after the wait, or after some messages without an event. */
     @Nullable
     LogEvent next(SlotStream stream, long waitMs) throws SQLException, InterruptedException {
-        LogEvent event = owed;
-        owed = null;
+        LogEvent event = doubted != null && lastLayout != null && isUnknownPartition(lastLayout.table(), doubted)
+                ? new LogEvent.Untold(List.of(doubted.name()))
+                : null;
+        doubted = null;
         for (int i = 0; event == null && i < AHEAD_MESSAGES_MAX; i++) {
             boolean wasAhead = !ahead.isEmpty();
             Message message = wasAhead ? ahead.remove(0) : stream.poll(waitMs);

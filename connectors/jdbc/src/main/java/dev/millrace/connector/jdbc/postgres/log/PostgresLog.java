@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.ReplicationSlotInfo;
@@ -154,6 +155,11 @@ public final class PostgresLog implements ChangeLog {
     public Map<TableName, TableVersion> versions() throws SQLException {
         requireSamePublication();
         return session().publication().versions();
+    }
+
+    @Override
+    public boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) throws SQLException {
+        return session().publication().hasOnlyNewPartitions(table, isFormer);
     }
 
     private void requireSamePublication() throws SQLException {

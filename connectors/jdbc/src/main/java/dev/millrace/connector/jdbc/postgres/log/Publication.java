@@ -1,9 +1,14 @@
 package dev.millrace.connector.jdbc.postgres.log;
 
+import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,34 +59,69 @@ final class Publication {
                         FILTER (WHERE part = root) AS key_columns, string_agg(CAST(part AS text), ' ') AS members
                 FROM parts JOIN pg_class c ON c.oid = part LEFT JOIN pg_index k ON k.indrelid = part AND k.indisprimary GROUP BY root)
             SELECT n.nspname, c.relname, c.oid, format('%I.%I', n.nspname, c.relname), r.oid,
-                encode(sha256(convert_to(concat(r.oid, ' ', links, labels, c.relhassubclass AND c.relkind = 'r',
+                concat(labels, c.relhassubclass AND c.relkind = 'r',
                     ARRAY(SELECT oid FROM pg_constraint WHERE conrelid = c.oid AND contype = 'p'),
-                    ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)), 'UTF8')), 'base64'),
+                    ARRAY(SELECT xmin FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 ORDER BY attnum)),
                 CASE WHEN obstacle IS NOT NULL THEN obstacle
                     WHEN c.relrowsecurity AND row_security_active(c.oid) THEN 'row-level security'
                     WHEN c.relispartition AND EXISTS (SELECT 1 FROM pg_partition_ancestors(c.oid) a JOIN pg_publication_rel o
                         ON o.prrelid = a.relid AND o.prrelid <> c.oid AND o.prpubid = b.oid) THEN 'a partition of a table that is read too'
                     WHEN COALESCE(to_jsonb(r) ->> 'prqual', to_jsonb(r) ->> 'prattrs') IS NOT NULL THEN 'a filter in the publication' END,
                 CASE WHEN pg_has_role(c.relowner, 'USAGE') THEN 'own' END, key_columns, CASE c.relkind WHEN 'p' THEN members END,
-                pg_get_userbyid(c.relowner)
+                pg_get_userbyid(c.relowner), links
             FROM trees JOIN pg_class c ON c.oid = trees.root JOIN pg_namespace n ON n.oid = c.relnamespace
             LEFT JOIN labels ON labels.root = c.oid LEFT JOIN pg_publication b ON b.pubname = ?
             LEFT JOIN pg_publication_rel r ON r.prpubid = b.oid AND r.prrelid = c.oid""";
 
+    /**
+     * Tells whether the log has all rows of a partition: it was created as a partition or has no rows, and was never truncated. ATTACH
+     * PARTITION updates the catalog's row of each column, so none is still from the command that has created the system columns.
+     */
+    private static final String IS_ALL_LOGGED = """
+            EXISTS (SELECT 1 FROM pg_class c JOIN pg_attribute s ON s.attrelid = c.oid AND s.attname = 'ctid'
+                WHERE c.oid = CAST(? AS oid) AND c.relfilenode IN (0, c.oid) AND CASE
+                    WHEN EXISTS (SELECT 1 FROM pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND a.xmin = s.xmin AND a.cmin = s.cmin)
+                        THEN EXISTS (SELECT 1 FROM pg_inherits i WHERE i.inhrelid = c.oid AND i.xmin = s.xmin)
+                    WHEN c.relkind = 'r' AND NOT EXISTS (SELECT 1 FROM pg_locks WHERE relation = c.oid AND mode = 'AccessExclusiveLock')
+                        THEN pg_relation_size(c.oid) = 0 END)""";
+
     static final String LOCKED = "55P03";
     private static final String OPTIONS = " WITH (publish_via_partition_root = true)";
 
-    /** @param obstacle empty if the table may be published */
+    /**
+     * @param entry its number in the publication; empty without one
+     * @param columns changes with its columns and its key
+     * @param obstacle empty if the table may be published
+     * @param links a text for the table and for each partition, the oldest first. A partition's begins with its number
+     */
     private record Table(
             String oid,
             String sql,
-            boolean isPublished,
-            String definition,
+            String entry,
+            String columns,
             String obstacle,
             boolean isOwn,
             String key,
             String members,
-            String owner) {}
+            String owner,
+            List<String> links) {
+
+        boolean isPublished() {
+            return !entry.isEmpty();
+        }
+
+        /** Returns the definition that it has with its first links only. Offsets have a digest of it. */
+        String definition(int linkCount) {
+            String text = entry + " " + String.join(",", links.subList(0, linkCount)) + columns;
+            try {
+                return Base64.getEncoder()
+                        .encodeToString(
+                                MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("each JVM has SHA-256", e);
+            }
+        }
+    }
 
     private final Queries sql;
     final String name;
@@ -126,9 +166,27 @@ final class Publication {
                 key,
                 new TableVersion(
                         table.oid() + " " + table.key(),
-                        table.definition(),
+                        table.definition(table.links().size()),
                         !table.obstacle().isEmpty() ? table.obstacle() : table.isPublished() ? null : missing)));
         return versions;
+    }
+
+    /** See {@link ChangeLog#hasOnlyNewPartitions}. */
+    boolean hasOnlyNewPartitions(TableName name, Predicate<String> isFormer) throws SQLException {
+        Table table = tables.get(name);
+        if (table == null) {
+            return false;
+        }
+        List<String> links = table.links();
+        int former = links.size() - 1;
+        while (former > 0 && !isFormer.test(table.definition(former))) {
+            former--;
+        }
+        boolean isLogged = former > 0;
+        for (String link : links.subList(former, links.size())) {
+            isLogged = isLogged && sql.holds(IS_ALL_LOGGED, link.split(" ", -1)[0]);
+        }
+        return isLogged;
     }
 
     /** Names the role that may publish tables: it needs the rights of their owners, and of the publication's. */
@@ -153,13 +211,14 @@ final class Publication {
                             row -> new Table(
                                     row.get(2),
                                     row.get(3),
-                                    !row.get(4).isEmpty(),
+                                    row.get(4),
                                     row.get(5),
                                     row.get(6),
                                     !row.get(7).isEmpty(),
                                     row.get(8),
                                     row.get(9),
-                                    row.get(10))));
+                                    row.get(10),
+                                    List.of(row.get(11).split(",", -1)))));
             lastOwner = owner();
             snapshot = present;
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,15 @@ public interface ChangeLog extends AutoCloseable {
 
     /** Returns the present versions of all tables and views. Called every few seconds, so it is cheap, and waits for no lock. */
     Map<TableName, TableVersion> versions() throws SQLException;
+
+    /**
+     * Returns whether a table of the last {@link #versions} differs from a former version only in new partitions whose rows are all in the log.
+     *
+     * @param isFormer recognizes the former {@link TableVersion#definition}
+     */
+    default boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) throws SQLException {
+        return false;
+    }
 
     /** Makes the server log these tables, as far as that is safe. Called again after each change of the {@link #versions}. */
     void select(Set<TableName> tables) throws SQLException;
