@@ -2,6 +2,9 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -34,6 +37,9 @@ public final class WorkerSourceTask implements WorkerTask {
     private final TopicsInUse topicsInUse;
     private final LongConsumer topicCheck;
     private final Vitals vitals;
+
+    /** The offsets of the last poll that belong to no row. */
+    private final List<SourceRecord> offsets = new ArrayList<>();
 
     private @Nullable Iterator<SourceRecord> batch;
     private @Nullable SourceRecord unsent;
@@ -81,7 +87,7 @@ public final class WorkerSourceTask implements WorkerTask {
         Iterator<SourceRecord> records = batch;
         if (records == null) {
             List<SourceRecord> polled = poll();
-            if (polled == null || polled.isEmpty()) {
+            if (polled == null || (polled.isEmpty() && offsets.isEmpty())) {
                 if (polled != null) {
                     delivery.batchEnded(nowMs);
                 }
@@ -93,6 +99,8 @@ public final class WorkerSourceTask implements WorkerTask {
                 return 0;
             }
             delivery.batchBegan(nowMs, polled.size());
+            offsets.forEach(delivery::drop);
+            offsets.clear();
             settings.counters().idle(false);
             vitals.onBusy();
             settings.counters().in(polled.size());
@@ -119,7 +127,9 @@ public final class WorkerSourceTask implements WorkerTask {
         pollFailed = false;
         vitals.onCall(Vitals.Call.POLL);
         try {
-            return settings.task().poll();
+            return settings.task() instanceof TableSourceTask tables
+                    ? rowsOf(tables.read())
+                    : settings.task().poll();
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             pollFailed = true;
@@ -132,6 +142,18 @@ public final class WorkerSourceTask implements WorkerTask {
         } finally {
             vitals.onCall(Vitals.Call.BROKERS);
         }
+    }
+
+    private @Nullable List<SourceRecord> rowsOf(List<SourceEvent> events) {
+        List<SourceRecord> records = new ArrayList<>();
+        for (SourceEvent event : events) {
+            if (event instanceof SourceEvent.Offset offset) {
+                offsets.add(new SourceRecord(offset.partition(), offset.value(), null, null, null));
+            } else {
+                records.addAll(((SourceEvent.Rows) event).records());
+            }
+        }
+        return events.isEmpty() ? null : records;
     }
 
     /** Sends records. Returns false if the producer can't take the rest now. */

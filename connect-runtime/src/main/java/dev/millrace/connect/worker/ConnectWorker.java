@@ -392,7 +392,7 @@ public final class ConnectWorker implements AutoCloseable {
 
     /** Returns a new check with this worker's plugins and secrets. */
     public TableCheck tableCheck() {
-        return worker().validator().tableCheck();
+        return worker().validator().tableCheck().withOffsets(worker()::tableOffsets);
     }
 
     /** Returns the class loader of a connector's plugin. */

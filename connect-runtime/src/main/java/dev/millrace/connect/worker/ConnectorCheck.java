@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
@@ -50,10 +51,16 @@ public final class ConnectorCheck {
      * @param connectors complete configs, by name
      */
     public static List<Problem> beforeRun(
-            WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors, Review review) {
+            WorkerConfig worker,
+            Plugins plugins,
+            Map<String, Map<String, String>> connectors,
+            Review review,
+            Function<String, OffsetStorageReader> offsets) {
         List<Problem> found = new ArrayList<>();
         withValidator(
-                worker, plugins, validator -> found.addAll(problems(connectors, validator, name -> true, review)));
+                worker,
+                plugins,
+                validator -> found.addAll(problems(connectors, validator, name -> true, review, offsets)));
         found.removeIf(problem ->
                 !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
         return found;
@@ -65,9 +72,13 @@ public final class ConnectorCheck {
      * @param deep whether to run the own checks of a connector's plugin, which may open files and connections
      */
     public static List<Problem> lint(
-            WorkerConfig worker, Map<String, Map<String, String>> connectors, Predicate<String> deep, Review review) {
+            WorkerConfig worker,
+            Map<String, Map<String, String>> connectors,
+            Predicate<String> deep,
+            Review review,
+            Function<String, OffsetStorageReader> offsets) {
         List<Problem> found = new ArrayList<>();
-        withValidator(worker, validator -> found.addAll(problems(connectors, validator, deep, review)));
+        withValidator(worker, validator -> found.addAll(problems(connectors, validator, deep, review, offsets)));
         found.removeIf(problem -> problem.blocks()
                 && hasReference(
                         connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
@@ -83,7 +94,8 @@ public final class ConnectorCheck {
             Map<String, Map<String, String>> connectors,
             ConfigValidator validator,
             Predicate<String> deep,
-            Review review) {
+            Review review,
+            Function<String, OffsetStorageReader> offsets) {
         List<Problem> found = new ArrayList<>();
         Map<String, Map<String, String>> valid = new LinkedHashMap<>();
         connectors.forEach((name, config) -> {
@@ -96,7 +108,7 @@ public final class ConnectorCheck {
         });
         Map<String, Map<String, String>> reachable = new LinkedHashMap<>(valid);
         reachable.keySet().removeIf(deep.negate());
-        TableCheck tables = validator.tableCheck();
+        TableCheck tables = validator.tableCheck().withOffsets(offsets);
         found.addAll(review.of(valid, name -> Stream.ofNullable(reachable.get(name))
                 .flatMap(config -> tables.knownTables(config).stream())
                 .map(Table::topic)

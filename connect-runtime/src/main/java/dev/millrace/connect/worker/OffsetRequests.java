@@ -64,7 +64,7 @@ final class OffsetRequests {
         return new ConnectorOffsets(entries);
     }
 
-    private Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> sourceOffsets(
+    Map<Map<String, @Nullable Object>, Map<String, @Nullable Object>> sourceOffsets(
             String connector, Map<String, String> config) {
         try (SourceOffsets offsets = stores.offsets(connector, config)) {
             return offsets.all();

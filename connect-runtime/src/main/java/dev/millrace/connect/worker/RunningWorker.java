@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.Broadcast;
+import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.plugin.Plugin;
@@ -27,6 +28,8 @@ import dev.millrace.connect.worker.supervision.StartOrder;
 import dev.millrace.connect.worker.supervision.StatusPublisher;
 import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.connect.worker.supervision.TaskWithResources;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -296,6 +299,18 @@ public final class RunningWorker implements AutoCloseable {
 
     OffsetRequests offsetRequests() {
         return offsetRequests;
+    }
+
+    /** Returns the offsets that store a source's topics, without its positions. It does not wait for a killed task's transaction to end. */
+    public StoredOffsets tableOffsets(String source) {
+        ConnectorPlan deployed = storage.plan().image().connector(source);
+        var all = deployed != null && deployed.config().containsKey(SourceOffsets.TOPIC)
+                ? offsetRequests.sourceOffsets(source, deployed.config())
+                : storage.offsets().of(source);
+        all.keySet()
+                .removeIf(partition -> partition == null
+                        || !String.valueOf(partition.get(Mirror.PARTITION)).startsWith(Mirror.CLAIM_PREFIX));
+        return new StoredOffsets(all);
     }
 
     Plugin plugin(Map<String, String> connectorConfig) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * lacks is looked up in the worker's, so that a connector can move to an own topic.
  */
 final class SourceOffsets implements OffsetStorageReader, OffsetWriter, ExactlyOnceDelivery.OffsetTopic, AutoCloseable {
-    private static final String TOPIC = "offsets.storage.topic";
+    static final String TOPIC = "offsets.storage.topic";
 
     private record Place(OffsetStore store, StorageLog log) {}
 

@@ -6,6 +6,7 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSource;
@@ -15,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +37,8 @@ public final class TableCheck {
     private final PluginCalls calls;
     private final Map<Map<String, String>, List<Table>> described = new HashMap<>();
 
+    private Function<String, OffsetStorageReader> offsets = source -> StoredOffsets.NONE;
+
     public TableCheck(WorkerConfig worker, ConfiguredPlugins plugins, Secrets secrets) {
         this(plugins, secrets, new PluginCalls(worker));
     }
@@ -44,6 +49,12 @@ public final class TableCheck {
         this.calls = calls;
     }
 
+    /** Has sources describe their tables with the topics that they have stored. The function takes a connector's name. */
+    public TableCheck withOffsets(Function<String, OffsetStorageReader> stored) {
+        offsets = stored;
+        return this;
+    }
+
     /**
      * Returns the tables of a connector, before its transformations; none if it describes none.
      *
@@ -51,7 +62,12 @@ public final class TableCheck {
      */
     public List<Table> describe(Map<String, String> config) {
         return is(TableSource.class, config)
-                ? ask(TableSource.class, "describe", config, TableSource::describe)
+                ? ask(
+                        TableSource.class,
+                        "describe",
+                        config,
+                        (source, settings) -> source.describe(
+                                settings, offsets.apply(config.getOrDefault(ConnectorDefinition.NAME, ""))))
                 : List.of();
     }
 

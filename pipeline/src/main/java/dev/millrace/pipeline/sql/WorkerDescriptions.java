@@ -9,14 +9,17 @@ import dev.millrace.schemas.client.RegistryConfig;
 import dev.millrace.streams.config.KnownKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Asks sources and registries with the plugins and the secrets of a worker. */
 public record WorkerDescriptions(WorkerConfig worker, TableCheck tables, Secrets secrets) implements Descriptions {
 
     /** Answers for a worker that has not started. */
-    public static List<DescribedTopic> ask(WorkerConfig worker, Plugins plugins, Request request) {
+    public static List<DescribedTopic> ask(
+            WorkerConfig worker, Plugins plugins, Request request, Function<String, OffsetStorageReader> offsets) {
         try (var secrets = new Secrets(worker, plugins)) {
-            var tables = new TableCheck(worker, new ConfiguredPlugins(worker, plugins), secrets);
+            var tables = new TableCheck(worker, new ConfiguredPlugins(worker, plugins), secrets).withOffsets(offsets);
             return new WorkerDescriptions(worker, tables, secrets).of(request);
         }
     }

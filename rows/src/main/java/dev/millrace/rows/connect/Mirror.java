@@ -32,6 +32,9 @@ public final class Mirror {
     /** With a topic, names the source partition without whose offset a task that follows a log reads that table again. */
     public static final String TABLE_PREFIX = "#table:";
 
+    /** See {@link #claimPartition}. */
+    public static final String CLAIM_PREFIX = "#target:";
+
     /** The header of a row whose key the worker has made up, since its table has none. */
     public static final String KEYLESS = "__mirror.keyless";
 
@@ -76,6 +79,11 @@ public final class Mirror {
                     ENABLE + " needs a worker of Millrace, which compares the rows; run the source there");
         }
         return cluster != null;
+    }
+
+    /** Returns the source partition in which any source of tables may store the table and the topic of a target. */
+    public static Map<String, String> claimPartition(String target) {
+        return Map.of(PARTITION, CLAIM_PREFIX + target);
     }
 
     public static Map<String, String> tablePartition(String topic) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.kafka.connect.source.SourceRecord;
 
 /**
- * The output of a {@link TableSourceTask}. Any task returns {@link Rows}, and a mirror's may store an {@link Offset}. The other events come
+ * The output of a {@link TableSourceTask}. Any task returns {@link Rows}, and may store an {@link Offset}. The other events come
  * from a mirror that follows a log. It reads a table again where the log does not tell its rows, one reading at a time.
  */
 public sealed interface SourceEvent {
@@ -13,8 +13,16 @@ public sealed interface SourceEvent {
     /** Rows as they are read from tables. */
     record Rows(List<SourceRecord> records) implements SourceEvent {}
 
-    /** Stores a source offset in the transaction of the records before it. */
-    record Offset(Map<String, ?> partition, Map<String, ?> value) implements SourceEvent {}
+    /**
+     * Stores a source offset in the transaction of the records before it.
+     *
+     * @param isOptional whether to do without it on Kafka Connect, where it needs a record in a topic of heartbeats
+     */
+    record Offset(Map<String, ?> partition, Map<String, ?> value, boolean isOptional) implements SourceEvent {
+        public Offset(Map<String, ?> partition, Map<String, ?> value) {
+            this(partition, value, false);
+        }
+    }
 
     /** Announces that the task follows a log, and so has no end. It is the first event, and alone in its batch. */
     record Follow() implements SourceEvent {}

@@ -4,6 +4,7 @@ import dev.millrace.rows.connect.verify.RereadableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** A source connector or job that writes tables. The worker calls these methods on an instance that it has not started. */
 public interface TableSource extends RereadableSource {
@@ -14,6 +15,11 @@ public interface TableSource extends RereadableSource {
      * @throws org.apache.kafka.common.KafkaException when the source can't be read
      */
     List<Table> describe(Map<String, String> settings);
+
+    /** Describes the tables of a connector that may have run before, and whose offsets may store their topics and keys. */
+    default List<Table> describe(Map<String, String> settings, OffsetStorageReader offsets) {
+        return describe(settings);
+    }
 
     /** Returns whether records with equal keys are versions of one row. The worker then replays no outdated dead letter. */
     default boolean keysIdentifyRows() {

@@ -72,7 +72,7 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
                 records.addAll(rows.records());
             } else if (event instanceof SourceEvent.Changes changes) {
                 records.addAll(changes.records());
-            } else if (event instanceof SourceEvent.Offset offset) {
+            } else if (event instanceof SourceEvent.Offset offset && !offset.isOptional()) {
                 records.add(heartbeat(offset));
             } else if (event instanceof SourceEvent.Progress progress) {
                 records.add(heartbeat(progress.offset()));

@@ -18,17 +18,20 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.source.SourceTask;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
-/** A source that runs outside the plan. It sees no stored offsets, and its commit methods are never called. One thread. */
+/** A source that runs outside the plan. Its commit methods are never called. One thread. */
 public final class DetachedSource implements AutoCloseable {
 
     private final ConfiguredPlugins plugins;
     private final Plugin plugin;
+    private final OffsetStorageReader offsets;
     private final Metrics metrics = new Metrics();
     private final List<SourceInstance> tasks = new ArrayList<>();
     private final List<AutoCloseable> held = new ArrayList<>(List.of(metrics));
 
-    public DetachedSource(ConfiguredPlugins plugins, Plugin plugin) {
+    public DetachedSource(ConfiguredPlugins plugins, Plugin plugin, OffsetStorageReader offsets) {
+        this.offsets = offsets;
         this.plugins = plugins;
         this.plugin = plugin;
     }
@@ -41,7 +44,7 @@ public final class DetachedSource implements AutoCloseable {
      */
     public List<SourceInstance> start(Map<String, String> config, Consumer<Exception> onError, BooleanSupplier waits)
             throws InterruptedException {
-        var context = new SampleContext(new PluginMetricsImpl(metrics, Map.of()), onError, new Semaphore(0));
+        var context = new SampleContext(new PluginMetricsImpl(metrics, Map.of()), onError, new Semaphore(0), offsets);
         Connector connector = plugin.newInstance(Connector.class);
         connector.initialize(context);
         held.add(connector::stop);
@@ -60,7 +63,7 @@ public final class DetachedSource implements AutoCloseable {
             held.add(task::stop);
             task.start(
                     (SourceTask) plugins.newTask(taskConfig, plugin),
-                    new SourceContext(taskConfig, context, null, own),
+                    new SourceContext(taskConfig, offsets, null, own),
                     Mirror.isEnabled(config) ? "" : null);
             tasks.add(task);
         }

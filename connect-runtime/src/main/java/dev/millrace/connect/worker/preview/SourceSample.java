@@ -4,6 +4,7 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ final class SourceSample {
     }
 
     private void run(Predicate<SourceRecord> wanted) {
-        var source = new DetachedSource(plugins, plugin);
+        var source = new DetachedSource(plugins, plugin, StoredOffsets.NONE);
         try {
             List<SourceInstance> tasks = source.start(config, done::completeExceptionally, () -> !done.isDone());
             started = !tasks.isEmpty();

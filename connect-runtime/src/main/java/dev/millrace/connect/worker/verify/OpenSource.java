@@ -9,6 +9,7 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.connect.worker.preview.DetachedSource;
 import dev.millrace.rows.connect.Mirror;
@@ -24,6 +25,7 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads all rows of a source again, beside its tasks. It writes no record or offset. One thread. */
@@ -46,6 +48,7 @@ public final class OpenSource {
 
     private final ConfiguredPlugins plugins;
     private final Map<String, String> config;
+    private final OffsetStorageReader offsets;
     private final boolean isMirror;
     private final boolean keepsSchemas;
     private final String keyPrefix = UUID.randomUUID() + "-";
@@ -54,7 +57,9 @@ public final class OpenSource {
     private long keysMade;
     private long lastRowNs;
 
-    private OpenSource(ConfiguredPlugins plugins, Map<String, String> config, boolean isMirror) {
+    private OpenSource(
+            ConfiguredPlugins plugins, Map<String, String> config, boolean isMirror, OffsetStorageReader offsets) {
+        this.offsets = offsets;
         this.plugins = plugins;
         this.config = config;
         this.isMirror = isMirror;
@@ -69,7 +74,11 @@ public final class OpenSource {
                     ? connector
                             .settingsToReread(FormerSettings.renamed(
                                     plugin, worker.secrets().resolve(stored)))
-                            .map(config -> new OpenSource(worker.plugins(), config, Mirror.isEnabled(stored)))
+                            .map(config -> new OpenSource(
+                                    worker.plugins(),
+                                    config,
+                                    Mirror.isEnabled(stored),
+                                    worker.tableOffsets(stored.getOrDefault(ConnectorDefinition.NAME, ""))))
                     : Optional.empty();
         }
     }
@@ -107,7 +116,7 @@ public final class OpenSource {
         lastRowNs = System.nanoTime();
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader());
                 Transformations<SourceRecord> chain = plugins.transformations(config);
-                var source = new DetachedSource(plugins, plugin)) {
+                var source = new DetachedSource(plugins, plugin, offsets)) {
             List<SourceInstance> tasks = source.start(config, error -> raised = error, () -> goOn(reader));
             for (boolean hasEnded = false; !hasEnded && goOn(reader); ) {
                 // Asked first, so that the poll still shows the last rows or the failure.

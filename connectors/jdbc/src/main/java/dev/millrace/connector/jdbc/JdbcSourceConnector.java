@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.connector.jdbc.source.TableDescriptions;
 import dev.millrace.connector.support.Translation;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableSource;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Reads the rows of tables or of a query as records. The tasks find their tables themselves, so a new one restarts none. */
 public class JdbcSourceConnector extends SourceConnector implements TableSource {
@@ -107,6 +109,11 @@ public class JdbcSourceConnector extends SourceConnector implements TableSource 
 
     @Override
     public List<Table> describe(Map<String, String> settings) {
-        return TableDescriptions.of(translation.apply(settings));
+        return describe(settings, StoredOffsets.NONE);
+    }
+
+    @Override
+    public List<Table> describe(Map<String, String> settings, OffsetStorageReader offsets) {
+        return TableDescriptions.of(translation.apply(settings), offsets);
     }
 }

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.connect.KeyColumn;
+import java.util.function.IntConsumer;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.header.ConnectHeaders;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -317,15 +320,70 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
-    void a_target_without_schemas_refuses_the_rows_of_a_later_namesake() {
+    void a_target_without_schemas_gets_a_table_for_a_later_namesake() {
         copy.close();
         copy = new Copy(newDatabase(), TestDatabase.SQLITE.newDatabase());
         source("create schema archive;\ncreate table archive.t as select 'archive' v");
         copy.run();
         source("create table public.t as select 'public' v");
 
+        copy.run();
+
+        assertThat(rows("select * from t, \"public.t\"")).containsExactly("archive public");
+    }
+
+    @Test
+    void a_target_without_schemas_refuses_a_namesake_that_takes_over_the_topic() {
+        copy.close();
+        copy = new Copy(newDatabase(), TestDatabase.SQLITE.newDatabase());
+        source("create schema archive;\ncreate table archive.t as select 'archive' v");
+        copy.run();
+        source("create table public.t as select 'public' v");
+        copy.source.set("table.patterns=public.t");
+
         assertThatThrownBy(copy::run).hasMessageContaining("in another schema of the source");
         assertThat(rows("select * from t")).containsExactly("archive");
+    }
+
+    @Test
+    void a_later_namesake_leaves_the_prepared_table_of_the_first_alone() {
+        source("create schema archive;\ncreate table archive.t as select 'archive' v");
+        target("create table t (v text)");
+        copy.run();
+        source("create table public.t as select 'public' v");
+
+        copy.run();
+
+        assertThat(rows("select * from t, \"public.t\"")).containsExactly("archive public");
+    }
+
+    @Test
+    void the_deletes_of_a_named_table_follow_its_rows_to_another_schema() {
+        IntConsumer delete = id ->
+                copy.add("t", Schema.INT32_SCHEMA, id, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+        source("create table t (id int primary key);\ninsert into t values (1), (2), (3)");
+        copy.source.set("table.patterns=t");
+        copy.read();
+        delete.accept(1);
+        source("delete from t where id = 1;\ncreate schema sales;\nalter table t set schema sales");
+        copy.read();
+        delete.accept(2);
+
+        copy.write();
+
+        assertThat(rows("select * from sales.t")).containsExactly("3");
+        assertThat(rows("select * from public.t order by 1")).containsExactly("2", "3");
+    }
+
+    @Test
+    void a_table_takes_the_new_letter_case_of_its_source() {
+        source("create table \"Users\" (id int primary key);\ninsert into \"Users\" values (1)");
+        copy.run();
+        source("alter table \"Users\" rename to users;\ninsert into users values (2)");
+
+        copy.run();
+
+        assertThat(rows("select * from users order by 1")).containsExactly("1", "2");
     }
 
     @Test

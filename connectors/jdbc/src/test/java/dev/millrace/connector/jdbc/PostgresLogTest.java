@@ -485,16 +485,21 @@ class PostgresLogTest extends LogFixture {
     void a_new_table_whose_name_clashes_stops_no_other_also_after_a_restart() {
         source.set("table.name.header=true");
         run();
-        sql("create table \"T\" (id int primary key); alter table t alter v type text using 'b'");
+        sql("create table \"T\" (id int primary key, v text); alter table t alter v type text using 'b'");
 
-        assertThat(words(until("1=b"))).isEqualTo("READ_AMID_CHANGES 1=b");
+        assertThat(words(until("1=b"))).matches("(READ COMPARE_ASIDE )?READ_AMID_CHANGES 1=b");
         stop();
         sql(
                 "create table later (id int primary key, v text)",
                 "insert into later values (7, 'a')",
                 "insert into \"T\" values (9)");
-        assertThat(words(run())).contains("7=a").doesNotContain("9=");
-        assertThat(warnings.lines()).anyMatch(line -> line.startsWith("table public.T is not mirrored"));
+        assertThat(run())
+                .filteredOn(record -> record.topic() != null)
+                .map(record -> record.topic() + " " + word(record))
+                .contains("later 7=a")
+                .anyMatch(row -> row.matches("T-\\w+ 9=null"))
+                .doesNotContain("t 9=null");
+        assertThat(warnings.lines()).anyMatch(line -> line.contains("public.T as T-"));
     }
 
     @Test

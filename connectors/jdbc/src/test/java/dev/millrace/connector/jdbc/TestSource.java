@@ -74,10 +74,16 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
                     ? Objects.requireNonNullElse(task.poll(), List.of())
                     : task.read().stream().flatMap(TestSource::records).toList();
             records.forEach(record -> offsets.put(record.sourcePartition(), record.sourceOffset()));
-            return records;
+            return records.stream()
+                    .filter(record -> !isClaim(record.sourcePartition()))
+                    .toList();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    static boolean isClaim(Map<String, ?> partition) {
+        return String.valueOf(partition.get(Mirror.PARTITION)).startsWith(Mirror.CLAIM_PREFIX);
     }
 
     /** An event without rows becomes the value of a record without a topic, so that a test sees all in one list. */

@@ -43,7 +43,7 @@ final class Inputs {
         this.worker = worker.worker();
         this.pipeline = pipeline;
         this.pulse = pulse;
-        this.descriptions = new TableCheck(worker.settings(), this.worker.plugins(), this.worker.secrets());
+        this.descriptions = worker.tableCheck();
     }
 
     /** Returns the sources of a sink that can be read again. */

@@ -1,6 +1,7 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.run.RunDescriptions;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -52,27 +53,30 @@ public final class DryRunOptions {
     public static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
         Declaration declaration = DeclarationArgument.read(
                 invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
-        return Planner.plan(declaration, job -> false, descriptions(invocation)).connectors();
+        return Planner.plan(declaration, job -> false, descriptions(invocation, declaration))
+                .connectors();
     }
 
     /** Returns descriptions from the plugins of the options' worker. */
-    public static Descriptions descriptions(Invocation invocation) throws UsageException {
+    public static Descriptions descriptions(Invocation invocation, Declaration declaration) throws UsageException {
         return descriptions(
+                declaration,
                 worker(invocation, invocation.has("config") ? List.of() : List.of(PROVIDERS + "=" + RUN_PROVIDERS)));
     }
 
     /** Returns descriptions from the program's own plugins and those in some folders, for a command without these options. */
-    public static Descriptions localDescriptions(List<String> pluginFolders) {
+    public static Descriptions localDescriptions(List<String> pluginFolders, Declaration declaration) {
         Map<String, String> settings = Map.of(
                 ServerConfig.CONNECT_PREFIX + WorkerConfig.PLUGIN_PATH,
                 String.join(",", pluginFolders),
                 PROVIDERS,
                 RUN_PROVIDERS);
-        return descriptions(MillraceServer.workerConfig(ServerConfig.of(settings, Map.of()), "127.0.0.1:0"));
+        return descriptions(
+                declaration, MillraceServer.workerConfig(ServerConfig.of(settings, Map.of()), "127.0.0.1:0"));
     }
 
     /** The plugins load for the first query, and stay open until the command ends. */
-    private static Descriptions descriptions(WorkerConfig worker) {
+    private static Descriptions descriptions(Declaration declaration, WorkerConfig worker) {
         return new Descriptions() {
             private @Nullable Plugins plugins;
 
@@ -81,7 +85,7 @@ public final class DryRunOptions {
                 if (plugins == null) {
                     plugins = ConnectWorker.discoverPlugins(worker);
                 }
-                return WorkerDescriptions.ask(worker, plugins, request);
+                return WorkerDescriptions.ask(worker, plugins, request, RunDescriptions.offsetsOfRuns(declaration));
             }
         };
     }

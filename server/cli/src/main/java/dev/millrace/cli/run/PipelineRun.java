@@ -207,7 +207,8 @@ public final class PipelineRun implements AutoCloseable {
                     MillraceServer.workerConfig(config, cluster == null ? "127.0.0.1:0" : cluster.bootstrapServers());
             Plugins plugins = classes.plugins(worker);
             notifier = notifier(declared, worker, plugins);
-            List<Problem> deferred = RunCheck.before(part, worker, plugins, console, DataDirectory.isOfRun(data));
+            List<Problem> deferred =
+                    RunCheck.before(part, worker, plugins, console, DataDirectory.isOfRun(data), descriptions);
             mismatches = options.fresh() ? List.of() : deferred;
             if (options.fresh() && cluster == null) {
                 FreshStart.removeResults(

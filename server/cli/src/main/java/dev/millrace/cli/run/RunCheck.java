@@ -26,7 +26,12 @@ final class RunCheck {
      * @return the mismatches with such targets, unreported, if a changed query may be their cause. They go with its former results
      */
     static List<Problem> before(
-            PipelinePart part, WorkerConfig worker, Plugins plugins, Console console, boolean hasResults) {
+            PipelinePart part,
+            WorkerConfig worker,
+            Plugins plugins,
+            Console console,
+            boolean hasResults,
+            RunDescriptions descriptions) {
         Map<String, Map<String, String>> configs = part.configs();
         boolean defers = hasResults && configs.values().stream().anyMatch(JobConfig::isQuery);
         Predicate<Problem> isDeferred = problem -> defers
@@ -35,7 +40,8 @@ final class RunCheck {
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            List<Problem> problems = ConnectorCheck.beforeRun(worker, plugins, configs, FoundTables::clashes);
+            List<Problem> problems =
+                    ConnectorCheck.beforeRun(worker, plugins, configs, FoundTables::clashes, descriptions::offsetsOf);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
             report(part.whole().warnings(), part.plan().connectors(), console);
             return problems.stream().filter(isDeferred).toList();

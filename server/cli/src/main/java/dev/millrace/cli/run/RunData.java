@@ -123,7 +123,7 @@ public final class RunData implements AutoCloseable {
             Plugins plugins = classes.plugins(worker);
             if (request.action() == Action.RELOAD || request.action() == Action.RECOMPUTE) {
                 locked.requireFormat(part.whole().format());
-                RunCheck.before(part, worker, plugins, console, true);
+                RunCheck.before(part, worker, plugins, console, true, descriptions);
             }
             server = pending.start(config, plugins);
         }

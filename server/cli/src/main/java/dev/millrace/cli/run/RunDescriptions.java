@@ -1,44 +1,80 @@
 package dev.millrace.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.plan.shortform.QuerySource;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /**
  * Describes the input of a run's queries. Where a source can't, the answer of the last run holds: its files may have moved on, and
  * {@code recompute} and {@code delete --purge} need no source. Not thread-safe.
  */
-final class RunDescriptions implements Descriptions {
-    /** The content of the file, by request and by connector. */
-    record Kept(Map<String, List<DescribedTopic>> answers, Map<String, StoredQuery> queries) {
+public final class RunDescriptions implements Descriptions {
+    /**
+     * The content of the file, by request and by connector.
+     *
+     * @param claims the offsets that store the topics of a source's tables, since a run is planned before its broker starts
+     */
+    record Kept(
+            Map<String, List<DescribedTopic>> answers,
+            Map<String, StoredQuery> queries,
+            Map<String, Map<String, Object>> claims) {
+        Kept {
+            claims = Objects.requireNonNullElse(claims, Map.of());
+        }
+
+        /** Without claims, as after an upgrade, the last answer tells which topics a mirror has written. */
+        OffsetStorageReader offsetsOf(String source) {
+            Map<Object, Object> offsets = new HashMap<>();
+            claims.getOrDefault(source, Map.of())
+                    .forEach((name, offset) -> offsets.put(Map.of(Mirror.PARTITION, name), offset));
+            if (offsets.isEmpty()) {
+                answers.getOrDefault(new Request(Map.of(ConnectorDefinition.NAME, source), null).toString(), List.of())
+                        .forEach(table -> offsets.put(Mirror.tablePartition(table.topic()), Map.of()));
+            }
+            return new StoredOffsets(offsets);
+        }
+
         static Kept empty() {
-            return new Kept(new TreeMap<>(), new TreeMap<>());
+            return new Kept(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         }
     }
+
+    private static final long KEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RunFile file;
     private final RunClasses classes;
     private final Kept kept = Kept.empty();
     private final Set<Request> ofFiles = new HashSet<>();
     private boolean tasksRun;
+    private long keptAtNs = System.nanoTime();
 
     RunDescriptions(RunFile file, RunClasses classes) {
         this.file = file;
@@ -52,7 +88,7 @@ final class RunDescriptions implements Descriptions {
         List<DescribedTopic> topics;
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = tasksRun ? new SilentLoggers() : new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            topics = WorkerDescriptions.ask(worker, classes.plugins(worker), request);
+            topics = WorkerDescriptions.ask(worker, classes.plugins(worker), request, this::offsetsOf);
             topics = topics.isEmpty() ? lastAnswer(request) : topics;
         } catch (KafkaException e) {
             topics = lastAnswer(request);
@@ -84,14 +120,46 @@ final class RunDescriptions implements Descriptions {
                 .computeIfAbsent(connector, name -> ofLastRun().queries().get(name)));
     }
 
+    OffsetStorageReader offsetsOf(String source) {
+        return (kept.claims().containsKey(source) ? kept : ofLastRun()).offsetsOf(source);
+    }
+
+    /** Returns the stored topics of each source, for a pipeline whose runs have had the default data folder. */
+    public static Function<String, OffsetStorageReader> offsetsOfRuns(Declaration declared) {
+        String name = declared.name();
+        return source -> (name == null ? Kept.empty() : read(DataDirectory.defaultFor(name, Map.of(), "", Set.of())))
+                .offsetsOf(source);
+    }
+
     private Kept ofLastRun() {
-        if (file.options().fresh() || !Files.exists(stored())) {
-            return Kept.empty();
-        }
+        return file.options().fresh() ? Kept.empty() : read(file.data());
+    }
+
+    private static Kept read(Path data) {
+        Path stored = data.resolve(DataDirectory.DESCRIPTIONS);
         try {
-            return new ObjectMapper().readValue(stored().toFile(), Kept.class);
+            return Files.exists(stored) ? new ObjectMapper().readValue(stored.toFile(), Kept.class) : Kept.empty();
         } catch (IOException e) {
-            throw new UserError(stored() + " can't be read: delete it", e);
+            throw new UserError(stored + " can't be read: delete it", e);
+        }
+    }
+
+    /** Keeps the topics that the connectors have stored by now: every few seconds, and at the end. */
+    void keepTopics(ConnectWorker worker, boolean isEnd) {
+        if (!isEnd && System.nanoTime() - keptAtNs < KEEP_INTERVAL_NS) {
+            return;
+        }
+        keptAtNs = System.nanoTime();
+        for (String source : worker.connectors()) {
+            Map<String, Object> claims = new TreeMap<>();
+            worker.worker()
+                    .tableOffsets(source)
+                    .byPartition()
+                    .forEach((partition, offset) ->
+                            claims.put(String.valueOf(((Map<?, ?>) partition).get(Mirror.PARTITION)), offset));
+            if (!claims.isEmpty() && !claims.equals(kept.claims().put(source, claims))) {
+                store();
+            }
         }
     }
 
@@ -108,6 +176,7 @@ final class RunDescriptions implements Descriptions {
         if (kept.equals(Kept.empty())) {
             return;
         }
+        ofLastRun().claims().forEach(kept.claims()::putIfAbsent);
         try {
             Path next = file.data().resolve(DataDirectory.DESCRIPTIONS + ".new");
             new ObjectMapper().writeValue(next.toFile(), kept);

@@ -228,15 +228,19 @@ final class RunSession {
                 var reader = BoundedReader.committed(brokers.config(Map.of()))) {
             var backlog = new Backlog(admin, reader);
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
-            var watch = new RunWatch(
-                    progress, new FailureLine(graph, worker), backlog, storage, display, stop, step::onTick);
+            var watch = new RunWatch(progress, new FailureLine(graph, worker), backlog, storage, display, stop, () -> {
+                step.onTick();
+                descriptions.keepTopics(worker, false);
+            });
             if (!untilDone) {
                 sweeper.start();
                 watch.untilStopped(renewal);
+                descriptions.keepTopics(worker, true);
                 return Outcome.stopped(progress.get());
             }
             Optional<List<Finding>> end =
                     watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()), isOperated);
+            descriptions.keepTopics(worker, true);
             if (end.isPresent()) {
                 sweeper.afterRun();
                 step.onThrough();

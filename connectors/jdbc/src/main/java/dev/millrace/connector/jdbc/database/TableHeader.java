@@ -50,10 +50,15 @@ public final class TableHeader {
 
     /** Any writer of a topic chooses its headers, so a header only restores the signs that the topic's name lacks. */
     private static boolean spells(String topic, String table) {
-        String hash = "_" + Integer.toHexString(table.hashCode());
+        String hash = plain(hashSuffix(table));
         return Stream.of(table, table.substring(table.lastIndexOf('.') + 1))
                 .map(TableHeader::plain)
                 .anyMatch(name -> topic.equalsIgnoreCase(name) || topic.equalsIgnoreCase(name + hash));
+    }
+
+    /** Returns the end of a topic's name that tells a table from those with similar names. */
+    public static String hashSuffix(String table) {
+        return "-" + Integer.toHexString(table.hashCode());
     }
 
     /** Returns a name with an underscore for each character but a to z, A to Z and digits. */

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.connect.StoredOffsets;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class DatabaseCheck {
     }
 
     private ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
-        return new ScanPlanner(config, relations.session().dialect(), table, relation);
+        return new ScanPlanner(config, relations.session().dialect(), table, relation, List.of());
     }
 
     private void checkTables() {
@@ -60,7 +61,7 @@ public final class DatabaseCheck {
         if (selected.isEmpty() && config.readsOnce()) {
             throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
         }
-        config.topics.of(selected, config.tables);
+        new TableTopics(config, relations, StoredOffsets.NONE).of(selected);
         if (!selected.isEmpty()
                 && (config.isIncremental()
                         || !keyFields().isEmpty()

@@ -24,8 +24,8 @@ final class LogBatches {
     private static final int BYTES_MAX = 512 << 10;
 
     private final OffsetStorageReader stored;
-    private final Map<Map<String, String>, Map<String, ?>> offsets = new HashMap<>();
-    private final Map<Map<String, String>, SourceEvent> unsentOffsets = new LinkedHashMap<>();
+    private final Map<Map<String, ?>, Map<String, ?>> offsets = new HashMap<>();
+    private final Map<Map<String, ?>, SourceEvent> unsentOffsets = new LinkedHashMap<>();
     private final Set<String> truncated = new LinkedHashSet<>();
     private final Set<String> partlySent = new HashSet<>();
     private List<SourceRecord> changes = new ArrayList<>();
@@ -38,15 +38,15 @@ final class LogBatches {
     }
 
     /** Returns a partition's last offset; empty without one. */
-    Map<String, ?> offset(Map<String, String> partition) {
+    Map<String, ?> offset(Map<String, ?> partition) {
         return offsets.computeIfAbsent(partition, this::committed);
     }
 
-    Map<String, ?> committed(Map<String, String> partition) {
+    Map<String, ?> committed(Map<String, ?> partition) {
         return Objects.requireNonNullElse(stored.offset(partition), Map.of());
     }
 
-    void store(Map<String, String> partition, Map<String, ?> offset) {
+    void store(Map<String, ?> partition, Map<String, ?> offset) {
         if (!offset.equals(offset(partition))) {
             offsets.put(partition, offset);
             unsentOffsets.put(partition, new SourceEvent.Offset(partition, offset));

@@ -98,7 +98,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         this.status = outlet.status();
         this.clock = clock;
         this.batches = new LogBatches(outlet.offsets());
-        this.tables = new MirroredTables(config, relations, log, batches);
+        this.tables = new MirroredTables(config, relations, log, batches, outlet.offsets());
         this.loader = new TableLoader(
                 config,
                 relations.session().database().contact(),

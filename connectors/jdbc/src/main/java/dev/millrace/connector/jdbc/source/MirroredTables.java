@@ -6,7 +6,6 @@ import dev.millrace.connector.jdbc.source.log.TableVersion;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,10 +14,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,17 +31,15 @@ final class MirroredTables {
     private static final Logger LOG = LoggerFactory.getLogger(MirroredTables.class);
 
     /** Lists the topics. The state of any other is void, since its changes were left out. */
-    private static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
+    static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
 
     private static final String TOPICS = "topics";
-
-    /** Has a hash of each table's name. */
-    private static final String NAMES = "names";
 
     private final SourceConfig config;
     private final Relations relations;
     private final ChangeLog log;
     private final LogBatches out;
+    private final TableTopics tableTopics;
     private final TableDefinitions definitions;
     private final Set<String> warnings = new HashSet<>();
     private Map<TableName, MirroredTable> tables = Map.of();
@@ -49,11 +48,13 @@ final class MirroredTables {
     private Set<String> selectedTopics = Set.of();
     private boolean isFirst = true;
 
-    MirroredTables(SourceConfig config, Relations relations, ChangeLog log, LogBatches out) {
+    MirroredTables(
+            SourceConfig config, Relations relations, ChangeLog log, LogBatches out, OffsetStorageReader offsets) {
         this.config = config;
         this.relations = relations;
         this.log = log;
         this.out = out;
+        this.tableTopics = new TableTopics(config, relations, offsets);
         this.definitions = new TableDefinitions(config, relations.session().database());
     }
 
@@ -99,15 +100,12 @@ final class MirroredTables {
 
         Set<String> stored = stored(TOPICS);
         relations.session().database().contact().onSuccess(this);
-        Map<QualifiedName, TopicNames.Topic> topics = topicsOf(inheritance.tables());
+        Map<QualifiedName, TopicNames.Topic> topics = tableTopics.of(inheritance.tables());
         selectedTopics = topics.values().stream().map(TopicNames.Topic::name).collect(Collectors.toSet());
         Map<TableName, MirroredTable> described = new LinkedHashMap<>();
 
         for (QualifiedName name : inheritance.tables()) {
-            TopicNames.Topic topic = topics.get(name);
-            if (topic == null) {
-                continue;
-            }
+            TopicNames.Topic topic = Objects.requireNonNull(topics.get(name));
             TableVersion version = present.getOrDefault(name.name(), new TableVersion("", "", "no plain table"));
             if (inheritance.hasRowsOfChildren(name)) {
                 version = new TableVersion(
@@ -119,8 +117,7 @@ final class MirroredTables {
                         || doubted.contains(table)
                         || !table.version.equals(version)
                         || !table.topic().equals(topic.name())) {
-                    var planner =
-                            new ScanPlanner(config, relations.session().dialect(), name, inheritance.relationOf(name));
+                    var planner = tableTopics.planner(name, inheritance.relationOf(name));
                     table = new MirroredTable(planner, topic, definitions.of(name, topic.name()), version);
                     table.continueAt(
                             out.offset(Mirror.tablePartition(topic.name())), stored.contains(topic.name()), log);
@@ -131,41 +128,6 @@ final class MirroredTables {
             }
         }
         return described;
-    }
-
-    /** A new table waits while its name clashes with that of a mirrored one. */
-    private Map<QualifiedName, TopicNames.Topic> topicsOf(List<QualifiedName> names) {
-        try {
-            return config.topics.of(names, config.tables);
-        } catch (SettingException clash) {
-            if (out.offset(PARTITION).isEmpty()) {
-                throw clash;
-            }
-            return config.topics.of(withoutClashes(names), config.tables);
-        }
-    }
-
-    private List<QualifiedName> withoutClashes(List<QualifiedName> names) {
-        Set<String> mirrored = stored(NAMES);
-        List<QualifiedName> taken = new ArrayList<>(names);
-        taken.removeIf(name -> !mirrored.contains(hash(name.name())));
-        for (QualifiedName name :
-                names.stream().filter(each -> !taken.contains(each)).toList()) {
-            try {
-                taken.add(name);
-                config.topics.of(taken, config.tables);
-            } catch (SettingException clash) {
-                taken.remove(name);
-                String message = "table " + name + " is not mirrored: " + clash.reason();
-                warn(message);
-                relations.session().database().contact().onRetry(this, message);
-            }
-        }
-        return taken;
-    }
-
-    private static String hash(TableName name) {
-        return Integer.toHexString(name.parts().hashCode());
     }
 
     /** A new table may still lack its grants, which must not stop the others. */
@@ -204,6 +166,7 @@ final class MirroredTables {
 
     /** Has the log follow the present tables, stores their states, and tells the user of those that it can't follow. */
     void follow() throws SQLException {
+        tableTopics.takeChanges().forEach(claim -> out.store(claim.partition(), claim.value()));
         Set<String> gone = stored(TOPICS);
         gone.removeAll(selectedTopics);
         Map<String, List<TableName>> compared = new TreeMap<>();
@@ -221,11 +184,7 @@ final class MirroredTables {
         }
         out.store(
                 PARTITION,
-                Map.of(
-                        TOPICS,
-                        all().stream().map(MirroredTable::topic).collect(Collectors.joining(",")),
-                        NAMES,
-                        tables.keySet().stream().map(MirroredTables::hash).collect(Collectors.joining(","))));
+                Map.of(TOPICS, all().stream().map(MirroredTable::topic).collect(Collectors.joining(","))));
         log.follow(all().stream()
                 .filter(MirroredTable::isLogged)
                 .map(MirroredTable::logged)

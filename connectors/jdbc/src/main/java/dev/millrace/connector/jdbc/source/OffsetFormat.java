@@ -51,9 +51,7 @@ public final class OffsetFormat {
      * @param columns the table's columns, if offsets are to keep them; else empty
      */
     OffsetFormat(Map<String, KeyColumn> key, @Nullable TimestampColumn timestamp, List<String> columns) {
-        this.columns = columns.isEmpty()
-                ? null
-                : columns.stream().map(name -> URLEncoder.encode(name, UTF_8)).collect(Collectors.joining(","));
+        this.columns = columns.isEmpty() ? null : join(columns);
         this.fields = List.copyOf(key.keySet());
         this.order = key.values().stream().map(KeyColumn::name).collect(Collectors.joining(","));
         this.timestamp = timestamp;
@@ -71,6 +69,18 @@ public final class OffsetFormat {
                 .map(name -> with(Map.of(TABLE, name), "protocol", "1"));
         // The form before the protocol 1. It stays the only offset of a table until the table has a new row.
         return Stream.concat(qualified, Stream.of(Map.of(TABLE, table.name().table())))
+                .toList();
+    }
+
+    /** Returns the source partitions that this connector may write for a table. */
+    static List<Map<String, String>> allPartitions(QualifiedName table) {
+        return Stream.concat(
+                        Stream.of(
+                                partitions(table).get(0),
+                                nullTimestampPartition(table),
+                                aheadPartition(table),
+                                definitionPartition(table)),
+                        TableShare.partitions(table).stream())
                 .toList();
     }
 
@@ -167,7 +177,16 @@ public final class OffsetFormat {
 
     /** Returns the columns that the table had at an offset; none if it does not tell. */
     static List<String> columns(Map<String, ?> offset) {
-        return offset.get(COLUMNS) instanceof String names
+        return split(offset.get(COLUMNS));
+    }
+
+    /** Writes names as one field of an offset. */
+    static String join(List<String> names) {
+        return names.stream().map(name -> URLEncoder.encode(name, UTF_8)).collect(Collectors.joining(","));
+    }
+
+    static List<String> split(@Nullable Object field) {
+        return field instanceof String names && !names.isEmpty()
                 ? Stream.of(names.split(",", -1))
                         .map(name -> URLDecoder.decode(name, UTF_8))
                         .toList()

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.SourceEvent;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
             if (relations.session().dialect().refusePoliciesQuery() == null) {
                 return;
             }
-            byTopic(config, relations).forEach((topic, relation) -> {
+            byTopic(config, relations, offsets).forEach((topic, relation) -> {
                 if (ALL_ROWS.equals(offsets.get(Mirror.visibilityPartition(topic)))
                         && relations.isRestricted(relation.get())) {
                     throw refusal(topic);
@@ -61,15 +62,16 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
         }
     }
 
-    private static Map<String, Supplier<Relation>> byTopic(SourceConfig config, Relations relations) {
+    private static Map<String, Supplier<Relation>> byTopic(
+            SourceConfig config, Relations relations, Map<?, ?> offsets) {
         String query = config.query;
         if (query != null) {
             return Map.of(config.topics.ofQuery().name(), () -> relations.ofQuery(query));
         }
         var selection = new Inheritance(config, relations, config.listTables(relations), table -> false);
         Map<String, Supplier<Relation>> found = new TreeMap<>();
-        config.topics
-                .of(selection.tables(), config.tables)
+        new TableTopics(config, relations, new StoredOffsets(offsets))
+                .of(selection.tables())
                 .forEach((table, topic) -> found.put(topic.name(), () -> selection.relationOf(table)));
         return found;
     }

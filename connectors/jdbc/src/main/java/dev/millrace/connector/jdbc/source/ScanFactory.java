@@ -49,6 +49,7 @@ final class ScanFactory {
     private final InstantSource clock;
     private final Instant taskStart;
     private final TableDefinitions definitions;
+    private final TableTopics topics;
     private final RemainingRows remaining = new RemainingRows();
 
     /** Ahead of the stored offsets, for a table that disappears and comes back. */
@@ -69,7 +70,19 @@ final class ScanFactory {
         this.batches = batches;
         this.clock = clock;
         this.taskStart = clock.instant();
+        this.topics = new TableTopics(config, relations, storedOffsets);
         this.definitions = new TableDefinitions(config, session.database());
+    }
+
+    TableTopics topics() {
+        return topics;
+    }
+
+    void storeTopics() {
+        List<SourceEvent> changes = List.copyOf(topics.takeChanges());
+        if (!changes.isEmpty()) {
+            batches.accept(changes);
+        }
     }
 
     TableDefinitions definitions() {
@@ -82,7 +95,7 @@ final class ScanFactory {
      * @throws SettingException when the settings don't fit the relation
      */
     Source open(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
-        ScanPlanner planner = new ScanPlanner(config, session.dialect(), table, relation);
+        ScanPlanner planner = topics.planner(table, relation);
         String unreadable = planner.unreadableRows();
         if (unreadable != null
                 && config.getBoolean(SourceSettings.VALIDATE_NON_NULL)
@@ -118,6 +131,7 @@ final class ScanFactory {
         }
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && !hasOffset && config.share.isFirst();
         Runnable afterFirstRound = () -> {
+            planner.requireLostKey(relations);
             new RowSecurity(config, storedOffsets, batches).check(relations, relation, topic.name());
             if (defines && table != null) {
                 defineIfEmpty(table, relation, records.schema(), records.factory());
@@ -128,12 +142,7 @@ final class ScanFactory {
 
     /** Returns whether a table has an offset. */
     boolean isBegun(QualifiedName table) {
-        return !offsets(List.of(
-                        OffsetFormat.partitions(table).get(0),
-                        OffsetFormat.nullTimestampPartition(table),
-                        OffsetFormat.aheadPartition(table),
-                        OffsetFormat.definitionPartition(table)))
-                .isEmpty();
+        return !offsets(OffsetFormat.allPartitions(table)).isEmpty();
     }
 
     private void defineIfEmpty(QualifiedName table, Relation relation, Schema columns, RecordFactory records) {

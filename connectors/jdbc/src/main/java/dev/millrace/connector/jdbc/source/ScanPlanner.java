@@ -1,9 +1,11 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
+import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
+import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Scan;
@@ -24,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  * Chooses the scans of one relation from the mode and the relation's columns.
  *
  * @param table null for the query
+ * @param lostKey the columns of a former primary key that the records keep; else empty
  */
 record ScanPlanner(
         SourceConfig config,
         SourceDialect dialect,
         @Nullable QualifiedName table,
-        Relation relation) {
+        Relation relation,
+        List<String> lostKey) {
 
     /**
      * Returns the scans.
@@ -122,6 +126,9 @@ record ScanPlanner(
 
     /** Returns the fields of a record's key. */
     List<String> recordKey() {
+        if (!lostKey.isEmpty() && !hasKeyFields() && (config.hasOptionalKeys() || config.hasRecordKeys())) {
+            return lostKey;
+        }
         if (config.hasOptionalKeys()) {
             List<ResultColumn> key = hasKeyFields() ? columns(keyFields(), SourceSettings.PK_FIELDS) : primaryKey();
             return key.stream().map(ResultColumn::name).toList();
@@ -135,6 +142,13 @@ record ScanPlanner(
                     relation + " has no primary key for the records' keys; name its unique columns");
         }
         return primaryKey().stream().map(ResultColumn::name).toList();
+    }
+
+    /** Checks after a reading that no two of its rows have got one key, since the database does not enforce a lost key. */
+    void requireLostKey(Relations relations) {
+        if (!lostKey.isEmpty() && !relations.isUnique(relation, lostKey)) {
+            throw new AlteredException(relation);
+        }
     }
 
     /** Returns the columns that tell rows apart. */

@@ -95,7 +95,8 @@ public final class SourceConfig extends AbstractConfig {
         topics = new TopicNames(
                 getString(SourceSettings.TOPIC_PREFIX),
                 getString(SourceSettings.TOPIC_FORMAT),
-                getBoolean(SourceSettings.TABLE_HEADER));
+                getBoolean(SourceSettings.TABLE_HEADER),
+                tables);
         String incrementing = getString(SourceSettings.INCREMENTING_COLUMN);
         incrementingColumns = ColumnMapping.of(
                 this, SourceSettings.INCREMENTING_MAPPING, incrementing.isEmpty() ? List.of() : List.of(incrementing));
@@ -227,8 +228,16 @@ public final class SourceConfig extends AbstractConfig {
             return share.isFirst();
         }
         Map<String, String> settings = originalsStrings();
-        return tables.taskOf(table, Integer.parseInt(settings.getOrDefault(TASK_COUNT, "1")))
+        // One task chooses the topics of all tables with one name.
+        Object group = topics.keepsNames()
+                ? topics.target(table, TopicNames.Form.PLAIN)
+                : table.name().parts();
+        return tables.taskOf(table, group.hashCode(), Integer.parseInt(settings.getOrDefault(TASK_COUNT, "1")))
                 == Integer.parseInt(settings.getOrDefault(TASK_INDEX, "0"));
+    }
+
+    boolean reads(QualifiedName table) {
+        return share.taskCount() > 1 || owns(table);
     }
 
     String name() {
@@ -241,7 +250,7 @@ public final class SourceConfig extends AbstractConfig {
         return isMirror
                 && query == null
                 && MirrorSchedule.of(settings).follows()
-                && getString(SourceSettings.TOPIC_FORMAT).contains(TopicNames.TABLE)
+                && topics.hasTopicPerTable()
                 && Boolean.parseBoolean(
                         settings.getOrDefault(Mirror.USES_LOG, "true").strip());
     }

@@ -57,14 +57,6 @@ final class TableDefinitions {
         if (!isFirst || selected.isEmpty() || config.mode != SourceConfig.Mode.AUTO || !config.owns(selected.get(0))) {
             return;
         }
-        Set<QualifiedName> namesakes = config.topics.keepsNames() ? TopicNames.namesakes(selected) : Set.of();
-        if (!namesakes.isEmpty()) {
-            LOG.warn(
-                    "Tables {} have namesakes in other schemas, so their topics, and their targets that have no schemas, are named with"
-                            + " the schema.",
-                    new TreeSet<>(
-                            namesakes.stream().map(QualifiedName::toString).toList()));
-        }
         found.forEach((table, type) -> {
             if (type.matches("(MATERIALIZED )?VIEW|FOREIGN TABLE")
                     && !selected.contains(table)

@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the records that a source without offsets would write, and reads none of them. */
+/** Describes the records that a source writes, and reads none of them. */
 public final class TableDescriptions {
 
     private final SourceConfig config;
     private final Relations relations;
+    private final TableTopics tableTopics;
     private final TableDefinitions definitions;
 
-    private TableDescriptions(SourceConfig config, Relations relations) {
+    private TableDescriptions(SourceConfig config, Relations relations, OffsetStorageReader offsets) {
+        this.tableTopics = new TableTopics(config, relations, offsets);
         this.config = config;
         this.relations = relations;
         this.definitions = new TableDefinitions(config, relations.session().database());
@@ -33,14 +36,14 @@ public final class TableDescriptions {
      *
      * @throws org.apache.kafka.common.config.ConfigException when the database can't be read, or a table does not fit the settings
      */
-    public static List<Table> of(Map<String, String> settings) {
+    public static List<Table> of(Map<String, String> settings, OffsetStorageReader offsets) {
         SourceConfig config = new SourceConfig(settings);
         List<Table> described = new ArrayList<>();
         new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
                 .run(
                         false,
-                        database ->
-                                described.addAll(new TableDescriptions(config, config.relationsOf(database)).all()));
+                        database -> described.addAll(
+                                new TableDescriptions(config, config.relationsOf(database), offsets).all()));
         return described;
     }
 
@@ -53,7 +56,7 @@ public final class TableDescriptions {
         Inheritance inheritance = new Inheritance(config, relations, found, table -> false);
         List<QualifiedName> tables = inheritance.tables();
         definitions.onSearch(found, tables);
-        Map<QualifiedName, TopicNames.Topic> topics = config.topics.of(tables, config.tables);
+        Map<QualifiedName, TopicNames.Topic> topics = tableTopics.of(tables);
         List<Table> described = new ArrayList<>();
         for (QualifiedName table : tables) {
             Relation relation = inheritance.relationOf(table);
@@ -70,7 +73,7 @@ public final class TableDescriptions {
 
     private RelationRecords records(
             @Nullable QualifiedName table, boolean isStored, Relation relation, TopicNames.Topic topic) {
-        ScanPlanner planner = new ScanPlanner(config, relations.session().dialect(), table, relation);
+        ScanPlanner planner = tableTopics.planner(table, relation);
         planner.plan(Instant.EPOCH); // A task may leave out a table that this refuses.
         UnaryOperator<Schema> defined = definitions.of(table, topic.name());
         Map<String, String> types = isStored ? Map.of() : definitions.typesOf(relation, relations);

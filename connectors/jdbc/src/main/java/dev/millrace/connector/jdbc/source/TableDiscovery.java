@@ -75,6 +75,7 @@ final class TableDiscovery {
         }
         if (config.query == null) {
             refreshTables();
+            factory.storeTopics();
         } else if (needsOpening(null)) {
             String query = config.query;
             sources.put(null, open(null, () -> relations.ofQuery(query), config.topics.ofQuery()));
@@ -158,7 +159,7 @@ final class TableDiscovery {
         Inheritance inheritance = select();
         List<QualifiedName> selected = inheritance.tables();
         watch(inheritance);
-        Map<QualifiedName, TopicNames.Topic> topicsOfTables = config.topics.of(selected, config.tables);
+        Map<QualifiedName, TopicNames.Topic> topicsOfTables = factory.topics().of(selected);
         for (QualifiedName table : List.copyOf(sources.keySet())) {
             if (!topicsOfTables.containsKey(table)) {
                 onDropped(Objects.requireNonNull(table));
@@ -166,7 +167,7 @@ final class TableDiscovery {
         }
         List<KafkaException> refusals = new ArrayList<>();
         for (QualifiedName table : selected) {
-            if ((config.share.taskCount() > 1 || config.owns(table)) && needsOpening(table)) {
+            if (config.reads(table) && needsOpening(table)) {
                 tryOpen(table, inheritance, topicsOfTables, refusals)
                         .ifPresentOrElse(source -> onFound(table, source), () -> sources.remove(table));
             }

@@ -118,6 +118,17 @@ final class TableFilter {
         return isByName() || namingPattern(table).isPresent();
     }
 
+    /** Returns whether the settings select tables by their names only. */
+    boolean namesEach() {
+        return isByName() || (!patterns.isEmpty() && patterns.stream().noneMatch(name -> name.contains("*")));
+    }
+
+    /** Returns whether the settings would not select a table of this name in any other schema. */
+    boolean namesSchemaOf(QualifiedName table) {
+        return included.stream()
+                .noneMatch(name -> name.matcher(table.name().table()).matches());
+    }
+
     private Optional<String> namingPattern(QualifiedName table) {
         return IntStream.range(0, patterns.size())
                 .filter(i -> !patterns.get(i).contains("*") && table.matches(included.get(i)))
@@ -182,11 +193,11 @@ final class TableFilter {
     }
 
     /** Depends on no other table, so that tasks agree whenever they search. */
-    int taskOf(QualifiedName table, int taskCount) {
+    int taskOf(QualifiedName table, int hash, int taskCount) {
         int number = IntStream.range(0, named.size())
                 .filter(i -> table.matches(included.get(i)))
                 .findFirst()
-                .orElse(table.name().parts().hashCode());
+                .orElse(hash);
         return Math.floorMod(number, taskCount);
     }
 }

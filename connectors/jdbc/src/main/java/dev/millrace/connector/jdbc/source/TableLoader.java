@@ -113,6 +113,7 @@ final class TableLoader implements AutoCloseable {
             scan.step();
         }
         session.beginWith(List.of()); // Leaves the snapshot: its queries obey the present policies.
+        records.planner().requireLostKey(open);
         security.check(open, records.planner().relation(), records.topic().name());
         boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
         if (isEmpty

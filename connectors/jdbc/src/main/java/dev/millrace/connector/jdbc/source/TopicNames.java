@@ -2,24 +2,22 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.connect.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the topics of tables.
+ * Spells the topics that a table may get by the settings. {@link TableTopics} chooses among them.
  *
  * @param keepsNames whether records have a {@link TableHeader} where they need one
  */
-record TopicNames(String prefix, String format, boolean keepsNames) {
+record TopicNames(String prefix, String format, boolean keepsNames, TableFilter filter) {
 
     /** The topic of a table or of the query, and the header for its records. */
     record Topic(String name, @Nullable Header table) {}
@@ -47,83 +45,66 @@ record TopicNames(String prefix, String format, boolean keepsNames) {
         return new Topic(prefix, null);
     }
 
-    /**
-     * Returns the topics of tables. Kept names that a topic can't tell apart end in their hash.
-     *
-     * @throws SettingException for tables that would share a topic, unless the format names one topic for many tables
-     */
-    Map<QualifiedName, Topic> of(List<QualifiedName> tables, TableFilter filter) {
-        Map<String, Long> uses = tables.stream()
-                .collect(Collectors.groupingBy(table -> folded(spelling(table, filter)), Collectors.counting()));
-        Set<QualifiedName> namesakes = keepsNames ? namesakes(tables) : Set.of();
-        Map<QualifiedName, Topic> topics = new HashMap<>();
-        Map<String, QualifiedName> owners = new HashMap<>();
-        for (QualifiedName table : tables) {
-            String name = table.name().table();
-            String spelling = spelling(table, filter);
-            if (namesakes.contains(table)) {
-                spelling = ILLEGAL.matcher(table.name().parts().get(0)).replaceAll("_") + "." + spelling;
-            } else if (keepsNames
-                    && uses.getOrDefault(folded(spelling), 0L) > 1
-                    && !name.equals(TableHeader.plain(name))) {
-                spelling += "-" + Integer.toHexString(name.hashCode());
-            }
-            QualifiedName other = owners.put(spelling, table);
-            if (other != null && format.contains(TABLE)) {
-                throw new SettingException(
-                        SourceSettings.TOPIC_FORMAT,
-                        "tables " + other + " and " + table + " would share the topic " + prefix + spelling + "; set "
-                                + SourceSettings.TOPIC_FORMAT + " to ${schema}.${table}, or leave one table out");
-            }
-            topics.put(
-                    table,
-                    new Topic(
-                            prefix + spelling,
-                            keepsNames && !namesakes.contains(table) ? TableHeader.header(name, spelling) : null));
+    /** The forms of a topic's name. Each but the first is for a table whose name another one has too. */
+    enum Form {
+        PLAIN,
+        WITH_SCHEMA,
+        /** For names that differ only in signs. The header restores them. */
+        WITH_HASH,
+        /** For a.b beside another b and a table a_b. */
+        WITH_SCHEMA_AND_HASH,
+        /** For names in one schema that differ only in letter case, which the JDBC sink ignores. The target has this name too. */
+        UNIQUE
+    }
+
+    boolean hasTopicPerTable() {
+        return format.contains(TABLE);
+    }
+
+    /** Returns a topic's name without the prefix. */
+    String spelling(QualifiedName table, Form form) {
+        String schema = schemaOf(table.name());
+        String plain = format.replace(SCHEMA, schema).replace(TABLE, filter.nameOf(table));
+        String hash = TableHeader.hashSuffix(table.name().table());
+        String text =
+                switch (form) {
+                    case PLAIN -> plain;
+                    case WITH_SCHEMA -> schema + "." + plain;
+                    case WITH_HASH -> plain + hash;
+                    case WITH_SCHEMA_AND_HASH -> schema + "." + plain + hash;
+                    case UNIQUE ->
+                        plain
+                                + TableHeader.hashSuffix(
+                                        schema + "." + table.name().table());
+                };
+        return ILLEGAL.matcher(text).replaceAll("_");
+    }
+
+    /** Returns a text that is the same for all topics that a sink would write to one target. */
+    String target(QualifiedName table, Form form) {
+        String spelling = spelling(table, form);
+        return keepsNames ? TableHeader.plain(spelling).toLowerCase(Locale.ROOT) : spelling;
+    }
+
+    Topic topic(String table, Form form, String spelling) {
+        boolean hasHeader = keepsNames && (form == Form.PLAIN || form == Form.WITH_HASH);
+        return new Topic(prefix + spelling, hasHeader ? TableHeader.header(table, spelling) : null);
+    }
+
+    /** Returns the form that a table gets if it is free, beside these tables with the same plain target. */
+    static Form preferred(QualifiedName table, Collection<QualifiedName> rivals) {
+        String name = table.name().table();
+        List<String> others = rivals.stream()
+                .filter(rival -> !rival.equals(table))
+                .map(rival -> rival.name().table())
+                .toList();
+        if (others.contains(name) && !schemaOf(table.name()).equalsIgnoreCase("public")) {
+            return Form.WITH_SCHEMA;
         }
-        if (keepsNames) {
-            requireDistinctInAnyCase(
-                    tables.stream().filter(table -> !namesakes.contains(table)).toList());
-        }
-        return topics;
+        return others.isEmpty() || name.equals(TableHeader.plain(name)) ? Form.PLAIN : Form.WITH_HASH;
     }
 
-    /** Returns the tables that have the name of one in another schema. That in the schema public keeps its plain topic. */
-    static Set<QualifiedName> namesakes(List<QualifiedName> tables) {
-        return tables.stream()
-                .collect(Collectors.groupingBy(table -> table.name().table()))
-                .values()
-                .stream()
-                .filter(alike -> alike.size() > 1)
-                .flatMap(List::stream)
-                .filter(table -> !table.name().parts().get(0).equalsIgnoreCase("public"))
-                .collect(Collectors.toSet());
-    }
-
-    private static String folded(String spelling) {
-        return TableHeader.plain(spelling).toLowerCase(Locale.ROOT);
-    }
-
-    private String spelling(QualifiedName table, TableFilter filter) {
-        List<String> parts = table.name().parts();
-        String schema = parts.size() > 1 ? parts.get(0) : "main";
-        return ILLEGAL.matcher(format.replace(SCHEMA, schema).replace(TABLE, filter.nameOf(table)))
-                .replaceAll("_");
-    }
-
-    /** The JDBC sink finds tables in any case. */
-    private static void requireDistinctInAnyCase(List<QualifiedName> tables) {
-        Map<String, QualifiedName> names = new HashMap<>();
-        for (QualifiedName table : tables) {
-            QualifiedName other = names.put(table.name().table().toLowerCase(Locale.ROOT), table);
-            if (other != null) {
-                throw new SettingException(
-                        SourceSettings.TABLE_HEADER,
-                        "tables " + other + " and " + table
-                                + " differ in letter case only, so a sink would write them to"
-                                + " one table; rename one, leave one out, or create both in the target and set "
-                                + SourceSettings.TABLE_HEADER + "=false");
-            }
-        }
+    static String schemaOf(TableName table) {
+        return table.parts().size() > 1 ? table.parts().get(0) : "main";
     }
 }

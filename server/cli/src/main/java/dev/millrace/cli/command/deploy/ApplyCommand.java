@@ -115,7 +115,7 @@ public final class ApplyCommand extends RestCommand {
                 ? Descriptions.NONE
                 : client.isMillrace()
                         ? new RemoteDescriptions(client, invocation.has("recompute"))
-                        : DryRunOptions.localDescriptions(List.of());
+                        : DryRunOptions.localDescriptions(List.of(), declaration);
         return Planner.plan(declaration, job -> client.isMillrace(), descriptions);
     }
 

@@ -92,7 +92,7 @@ public final class ExplainCommand extends ResultCommand {
         Pipeline typed = declaration.pipeline();
         boolean needsJobs = !declaration.queries().isEmpty()
                 || (typed != null && !typed.shortForm().isEmpty());
-        Plan plan = Planner.plan(declaration, job -> needsJobs, DryRunOptions.descriptions(invocation));
+        Plan plan = Planner.plan(declaration, job -> needsJobs, DryRunOptions.descriptions(invocation, declaration));
         Pipeline pipeline = pipeline(invocation, plan);
         Map<String, Map<String, String>> masked =
                 ConnectorCheck.masked(DryRunOptions.worker(invocation), pipeline.connectors());
@@ -177,10 +177,8 @@ public final class ExplainCommand extends ResultCommand {
     }
 
     private static Result rights(Invocation invocation) throws UsageException {
-        Plan plan = Planner.plan(
-                DeclarationArgument.read(invocation, Map.of("data.dir", PipelineText.DATA_DIR)),
-                job -> true,
-                DryRunOptions.descriptions(invocation));
+        Declaration declaration = DeclarationArgument.read(invocation, Map.of("data.dir", PipelineText.DATA_DIR));
+        Plan plan = Planner.plan(declaration, job -> true, DryRunOptions.descriptions(invocation, declaration));
         KafkaPrincipal user = Principals.of(
                 invocation.value("user").orElse(pipeline(invocation, plan).name()));
         Rights rights;

@@ -8,6 +8,7 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Finding;
+import dev.millrace.cli.run.RunDescriptions;
 import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -56,15 +57,12 @@ public final class LintCommand extends ResultCommand {
     protected Result run(Invocation invocation) throws UsageException {
         Plan plan;
         try {
+            Declaration read = DeclarationArgument.reader(
+                            invocation,
+                            Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
+                    .read(DeclarationArgument.path(invocation));
             plan = Planner.plan(
-                    DeclarationArgument.reader(
-                                    invocation,
-                                    Map.of(
-                                            "data.dir",
-                                            Path.of("data").toAbsolutePath().toString()))
-                            .read(DeclarationArgument.path(invocation)),
-                    job -> true,
-                    DryRunOptions.localDescriptions(invocation.values("plugin-path")));
+                    read, job -> true, DryRunOptions.localDescriptions(invocation.values("plugin-path"), read));
         } catch (PipelineException e) {
             return result(0, e.lines().stream().map(Finding::ofFileError).toList());
         }
@@ -75,7 +73,12 @@ public final class LintCommand extends ResultCommand {
                 .filter(connector -> invocation.has("deep") || needsNoConnection(connector))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
-        List<Problem> problems = ConnectorCheck.lint(worker(invocation), configs, deep::contains, FoundTables::clashes);
+        List<Problem> problems = ConnectorCheck.lint(
+                worker(invocation),
+                configs,
+                deep::contains,
+                FoundTables::clashes,
+                RunDescriptions.offsetsOfRuns(declaration));
         Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(

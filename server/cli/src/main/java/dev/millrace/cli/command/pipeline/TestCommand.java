@@ -46,7 +46,8 @@ public final class TestCommand extends ResultCommand {
         Logs.hideInformation();
         List<TestResult> tests;
         try (DryRun run = DryRunOptions.open(invocation)) {
-            tests = PipelineTests.run(declaration, run, DryRunOptions.descriptions(invocation), invocation::progress);
+            tests = PipelineTests.run(
+                    declaration, run, DryRunOptions.descriptions(invocation, declaration), invocation::progress);
         }
         List<Outcome> outcomes = new ArrayList<>();
         List<String> lines = new ArrayList<>();

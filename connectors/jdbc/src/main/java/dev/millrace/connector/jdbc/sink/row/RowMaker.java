@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
@@ -79,6 +80,9 @@ public final class RowMaker {
 
     /** The answers of {@link #deletesNothing} by topic, until a table may have been created. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
+
+    /** A table that a source names keeps its topic in another schema. Only its rows tell that, and its tombstones must follow them. */
+    private final Map<String, TableName> tablesOfTopics = new HashMap<>();
 
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
         this.rules = rules;
@@ -356,7 +360,12 @@ public final class RowMaker {
         lacksTable.clear();
         tables.renewIfOutdated(record, shapes);
         define(record);
-        return mapping(shapes.of(record), record.value() == null);
+        Mapping mapping = mapping(shapes.of(record), record.value() == null);
+        TableName before = tablesOfTopics.put(record.topic(), mapping.target().table());
+        if (before != null && !before.equals(mapping.target().table())) {
+            mappings.clear();
+        }
+        return mapping;
     }
 
     /** Leaves out the columns that the database computes. */

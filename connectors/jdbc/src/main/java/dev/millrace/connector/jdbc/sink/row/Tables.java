@@ -98,7 +98,7 @@ public final class Tables {
         try {
             return described == null
                     ? rules.names().of(record)
-                    : described.place(rules.names().of(record), record);
+                    : described.place(rules.names().of(record), record, isMirrored(record));
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
@@ -230,6 +230,10 @@ public final class Tables {
      */
     Target target(Shape shape) throws RowException {
         try {
+            require(
+                    described == null
+                            ? null
+                            : described.respelling(rules.names().of(shape.record()), shape.record()));
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
             used.add(table.name());

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
@@ -155,13 +156,7 @@ public final class DescribedTables {
             return true;
         }
         TableName old = oldName(table);
-        TableName renamed = engine.dialect().schemasAreCatalogs() ? old : TableName.in(null, old.table());
-        statements
-                .database()
-                .defineAll(handle -> Engine.execute(
-                        handle,
-                        "ALTER TABLE " + quoted + " RENAME TO "
-                                + engine.dialect().quote(renamed)));
+        statements.database().defineAll(handle -> Engine.execute(handle, renaming(table, old.table())));
         LOG.warn(
                 "Table {} is made again, because {}. The former one is {}: move your views, grants and own rows from it, and drop it.",
                 table,
@@ -215,8 +210,9 @@ public final class DescribedTables {
      * Returns the table of a record. A copy stays where it has begun.
      *
      * @param wanted the table by the settings alone
+     * @param isMirrored whether the topic deletes the rows of a table that another has taken it over from
      */
-    public TableName place(TableName wanted, SinkRecord record) throws ValueException {
+    public TableName place(TableName wanted, SinkRecord record, boolean isMirrored) throws ValueException {
         DefinedTable defined = definedIn(record);
         TableNote note = notes.of(wanted);
         boolean isNamesake = note != null && defined != null && note.isOfNamesake(defined.table());
@@ -229,11 +225,10 @@ public final class DescribedTables {
         }
         TableName ofSource = placeOf(defined.table(), wanted);
         Catalog.Table usual = ofSource == null && !isNamesake ? null : statements.find(wanted);
-        boolean isTaken = usual != null
-                && notes.all()
-                        .anyMatch(other -> other.name().equals(usual.name()) && other.isOfNamesake(defined.table()));
+        boolean isTaken = isOfNamesake(usual, defined.table());
         if (ofSource == null) {
             if (isTaken
+                    && !isMirrored
                     && note != null
                     && note.origin().topic().equals(record.originalTopic())
                     && statements.hasRows(note.name())) {
@@ -241,6 +236,9 @@ public final class DescribedTables {
                         "table " + wanted
                                 + " has the rows of a table with that name in another schema of the source; rename or empty it, or leave the new table out");
             }
+            return wanted;
+        }
+        if (isOfNamesake(statements.find(ofSource), defined.table())) {
             return wanted;
         }
         boolean isBegun = topicsBegun.contains(record.originalTopic());
@@ -256,14 +254,46 @@ public final class DescribedTables {
         return wanted;
     }
 
+    private boolean isOfNamesake(Catalog.@Nullable Table table, TableDefinition source) {
+        return table != null
+                && notes.all().anyMatch(note -> note.name().equals(table.name()) && note.isOfNamesake(source));
+    }
+
+    /** Returns the work that gives a table the new letter case of its source's name; null if it needs none. No second table could have that name. */
+    public @Nullable Runnable respelling(TableName wanted, SinkRecord record) throws ValueException {
+        DefinedTable defined = definedIn(record);
+        TableNote note = defined == null ? null : notes.of(wanted);
+        if (defined == null
+                || note == null
+                || note.made() == null
+                || !rules.separatesKeys()
+                || !note.isRespelledAs(defined.table())) {
+            return null;
+        }
+        return () -> {
+            // SQLite refuses this, and finds the table in any case.
+            statements.attempt(renaming(note.name(), defined.table().name()));
+            Catalog.Table table = statements.find(note.name());
+            notes.put(note.with(origin(wanted, record, defined), table == null ? note.name() : table.name()));
+        };
+    }
+
+    private String renaming(TableName table, String name) {
+        TableName renamed = TableName.in(
+                engine.dialect().schemasAreCatalogs() ? table.parts().get(0) : null, name);
+        return "ALTER TABLE " + engine.dialect().quote(table) + " RENAME TO "
+                + engine.dialect().quote(renamed);
+    }
+
     private @Nullable TableName placeOf(TableDefinition source, TableName wanted) {
         String usual = engine.usualSchema();
         if (usual == null || !rules.keepsSchemas() || wanted.parts().size() > 1) {
             return null;
         }
         String schema = source.schema().isEmpty() ? usual : source.schema();
-        boolean hasSchema =
-                TableHeader.plain(wanted.table()).equalsIgnoreCase(TableHeader.plain(schema + "." + source.name()));
+        boolean hasSchema = Stream.of("", TableHeader.hashSuffix(source.name()))
+                .map(suffix -> TableHeader.plain(schema + "." + source.name() + suffix))
+                .anyMatch(TableHeader.plain(wanted.table())::equalsIgnoreCase);
         if (source.schema().isEmpty()) {
             return hasSchema ? TableName.in(null, source.name()) : null;
         }

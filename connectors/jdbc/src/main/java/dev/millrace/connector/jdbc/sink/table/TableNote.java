@@ -101,6 +101,17 @@ public record TableNote(
         return new TableNote(origin, table, prepared, filled, made, pending, others);
     }
 
+    TableNote with(Origin other, TableName name) {
+        return new TableNote(other, name.parts(), prepared, filled, made, pending, added);
+    }
+
+    /** Returns whether the table is named after its source, whose name has another letter case now. */
+    boolean isRespelledAs(TableDefinition source) {
+        return name().table().equals(origin.table())
+                && !origin.table().equals(source.name())
+                && origin.table().equalsIgnoreCase(source.name());
+    }
+
     List<Constraint> addedConstraints() {
         return added == null ? List.of() : added.constraints();
     }

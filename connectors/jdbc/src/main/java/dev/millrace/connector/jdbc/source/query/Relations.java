@@ -177,6 +177,18 @@ public record Relations(Session session, Dialect dialect) {
                 && hasRow(relation, "1 = 1 GROUP BY " + listOf(relation.primaryKey()) + " HAVING COUNT(*) > 1");
     }
 
+    /** Returns whether a relation has these columns, and their values could be its primary key. */
+    public boolean isUnique(Relation relation, List<String> key) {
+        long found = relation.columns().stream()
+                .filter(column -> key.contains(column.name()) && column.type().kind() != ColumnType.Kind.JSON)
+                .count();
+        String hasNull =
+                key.stream().map(column -> " OR " + sql(column) + " IS NULL").collect(Collectors.joining());
+        return found > 0
+                && found == key.size()
+                && !hasRow(relation, "1 = 1 GROUP BY " + listOf(key) + " HAVING COUNT(*) > 1" + hasNull);
+    }
+
     private String listOf(Collection<String> columns) {
         return columns.stream().map(this::sql).collect(Collectors.joining(", "));
     }
