@@ -85,8 +85,10 @@ public final class SourceInstance {
         return task instanceof TableSourceTask tables ? tables.topicsToCreate() : List.of();
     }
 
+    /** The metrics of a stopped task may be closed. */
     private <T> Optional<T> metric(String name, Class<T> type) {
-        return Optional.ofNullable(registry.metric(metrics.metricName(name, "", new LinkedHashMap<>())))
+        return Optional.ofNullable(task)
+                .map(started -> registry.metric(metrics.metricName(name, "", new LinkedHashMap<>())))
                 .map(Metric::metricValue)
                 .filter(type::isInstance)
                 .map(type::cast);
