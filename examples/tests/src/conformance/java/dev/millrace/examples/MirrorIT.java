@@ -2,6 +2,7 @@ package dev.millrace.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connector.jdbc.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,40 @@ class MirrorIT {
             assertThat(rows("copy", "items", "SELECT name FROM %s ORDER BY id"))
                     .map(row -> row.get("name"))
                     .containsExactly("long bolt", "washer", "pin", "by hand");
+        }
+    }
+
+    @Test
+    void queries_and_checks_see_the_stored_topic_of_a_table_that_has_got_a_namesake() throws IOException {
+        String shop = PostgresServer.newDatabase();
+        Files.writeString(folder.resolve("tenants.yaml"), """
+                name: tenants
+                parallelism: 2
+                sources:
+                  shop: {url: "%1$s", mirror: true}
+                  once: {url: "%1$s"}
+                jobs:
+                  total: {sql: SELECT sum(v) AS v FROM shop.t}
+                sinks:
+                  copy: {url: "jdbc:sqlite:copy.db", from: [shop, total]}
+                  plain: {url: "jdbc:sqlite:plain.db", from: once}
+                """.formatted(shop));
+        try (var terminal = new Terminal(folder)) {
+            String run = "bin/millrace run tenants.yaml" + Terminal.FREE_PORTS;
+            Sql.execute(
+                    shop,
+                    "CREATE SCHEMA north; CREATE TABLE north.t (id int PRIMARY KEY, v int); INSERT INTO north.t VALUES (1, 5), (2, 6)");
+            terminal.run(run);
+            Sql.execute(shop, "CREATE TABLE public.t (code text PRIMARY KEY); INSERT INTO public.t VALUES ('a')");
+
+            terminal.run("bin/millrace lint tenants.yaml");
+            terminal.run(run + " --verify");
+
+            for (String target : List.of("copy", "plain")) {
+                assertThat(rows(target, "t", "SELECT v FROM %s")).hasSize(2);
+                assertThat(rows(target, "public_t", "SELECT * FROM %s")).containsExactly(Map.of("code", "a"));
+            }
+            assertThat(rows("copy", "total", "SELECT v FROM %s")).containsExactly(Map.of("v", 11));
         }
     }
 

@@ -376,6 +376,23 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
+    void the_target_of_a_mirrors_named_table_moves_with_it_and_back() {
+        source("create schema sales;\ncreate table t (id int primary key);\ninsert into t values (1), (2)");
+        copy.source.set("table.patterns=t");
+        copy.run();
+        source("alter table t set schema sales");
+        copy.read().writeWhole(Worker.strict());
+        assertThat(rows("select * from sales.t order by 1")).containsExactly("1", "2");
+        copy.add("t", Schema.INT32_SCHEMA, 1, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+        source("delete from sales.t where id = 1;\nalter table sales.t set schema public");
+        copy.source.offsets.keySet().removeIf(partition -> !TestSource.isClaim(partition));
+
+        copy.read().writeWhole(Worker.strict());
+
+        assertThat(rows("select * from public.t")).containsExactly("2");
+    }
+
+    @Test
     void a_table_takes_the_new_letter_case_of_its_source() {
         source("create table \"Users\" (id int primary key);\ninsert into \"Users\" values (1)");
         copy.run();

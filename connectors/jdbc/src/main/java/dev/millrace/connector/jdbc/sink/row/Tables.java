@@ -230,10 +230,10 @@ public final class Tables {
      */
     Target target(Shape shape) throws RowException {
         try {
-            require(
-                    described == null
-                            ? null
-                            : described.respelling(rules.names().of(shape.record()), shape.record()));
+            if (described != null) {
+                SinkRecord record = shape.record();
+                require(described.succession(rules.names().of(record), shape.table(), record, isMirrored(record)));
+            }
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
             used.add(table.name());

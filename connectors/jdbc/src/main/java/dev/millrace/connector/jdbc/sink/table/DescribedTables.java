@@ -259,21 +259,36 @@ public final class DescribedTables {
                 && notes.all().anyMatch(note -> note.name().equals(table.name()) && note.isOfNamesake(source));
     }
 
-    /** Returns the work that gives a table the new letter case of its source's name; null if it needs none. No second table could have that name. */
-    public @Nullable Runnable respelling(TableName wanted, SinkRecord record) throws ValueException {
+    /**
+     * Returns the work that renames the sink's own table after the source that has taken over its topic; null if it needs none. That source's name
+     * has another letter case, or another schema. A mirror's topic has only the differences, so they must meet the former rows.
+     *
+     * @param placed the result of {@link #place}
+     */
+    public @Nullable Runnable succession(TableName wanted, TableName placed, SinkRecord record, boolean isMirrored)
+            throws ValueException {
         DefinedTable defined = definedIn(record);
         TableNote note = defined == null ? null : notes.of(wanted);
-        if (defined == null
-                || note == null
-                || note.made() == null
-                || !rules.separatesKeys()
-                || !note.isRespelledAs(defined.table())) {
+        if (defined == null || note == null || note.made() == null || !rules.separatesKeys()) {
+            return null;
+        }
+        // A task may have died after the move.
+        boolean moves = isMirrored
+                && note.isOfNamesake(defined.table())
+                && (statements.find(placed) == null || statements.find(note.name()) == null);
+        if (!moves && !note.isRespelledAs(defined.table())) {
             return null;
         }
         return () -> {
-            // SQLite refuses this, and finds the table in any case.
-            statements.attempt(renaming(note.name(), defined.table().name()));
-            Catalog.Table table = statements.find(note.name());
+            // If the database refuses a statement, the table goes on under its name.
+            String schema = placed.parts().size() > 1 ? placed.parts().get(0) : engine.usualSchema();
+            if (!moves) {
+                statements.attempt(renaming(note.name(), defined.table().name()));
+            } else if (schema != null && statements.createSchema(schema)) {
+                statements.attempt("ALTER TABLE " + engine.dialect().quote(note.name()) + " SET SCHEMA "
+                        + engine.dialect().quote(schema));
+            }
+            Catalog.Table table = statements.find(placed);
             notes.put(note.with(origin(wanted, record, defined), table == null ? note.name() : table.name()));
         };
     }
