@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.testing.Patience;
@@ -41,7 +40,7 @@ abstract class SourceFixture {
     final void connect() {
         url = newDatabase();
         database = session(kind, url);
-        warnings = new LoggedWarnings(JdbcSourceTask.class);
+        warnings = new LoggedWarnings(JdbcSourceConnector.class);
         source = new TestSource(url);
     }
 
