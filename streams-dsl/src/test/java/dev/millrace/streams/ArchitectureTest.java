@@ -25,6 +25,7 @@ class ArchitectureTest {
     /** A package may use those after it, never those before it. */
     private static final List<String> ORDER = List.of(
             ROOT + ".testing",
+            ROOT + ".memory",
             ROOT,
             ROOT + ".runtime",
             ROOT + ".runtime.group",

@@ -9,6 +9,8 @@ import dev.millrace.streams.evolution.TableAggregate;
 import dev.millrace.streams.evolution.TopicRole;
 import dev.millrace.streams.evolution.TopicRoles;
 import dev.millrace.streams.evolution.TopologyChange;
+import dev.millrace.streams.memory.MemoryInput;
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.plan.FirstRelease;
 import dev.millrace.streams.plan.InputPlan;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -62,7 +65,7 @@ final class DrivenApplication {
     private final Map<String, Integer> internalCounts = new HashMap<>();
     private final List<DrivenTask> tasks = new ArrayList<>();
     private final List<Output> uncommitted = new ArrayList<>();
-    private final RecordTurns turns = new RecordTurns();
+    private final Queue<MemoryInput> turns = MemoryInput.newQueue();
 
     /** Writes the global tables. It has no uncommitted work, so a crash leaves it as it is. */
     private @Nullable DrivenTask global;
@@ -258,6 +261,7 @@ final class DrivenApplication {
 
     /** Closes the tasks, and drops their uncommitted work. */
     void close() {
+        turns.clear();
         uncommitted.clear();
         tasks.forEach(DrivenTask::close);
     }
@@ -290,12 +294,17 @@ final class DrivenApplication {
      */
     private void takeTurns(InputLag lag) {
         requireNonNull(global).step(nowMs, lag);
-        for (TopicPartition partition = turns.next(); partition != null; partition = turns.next()) {
-            for (DrivenTask task : tasks) {
-                if (task.reads(partition)) {
-                    task.stepOne(partition, nowMs, lag);
-                }
+        while (!turns.isEmpty()) {
+            MemoryInput input = turns.remove();
+            DrivenTask reader = tasks.stream()
+                    .filter(task -> task.id.equals(input.task))
+                    .findAny()
+                    .orElseThrow();
+            reader.task().add(input.partition, input.take(1));
+            if (input.lag() > 0) {
+                turns.add(input);
             }
+            reader.process(nowMs, lag);
             commitOnce(chain -> chain.flushWithoutExpiry(() -> false));
         }
     }
@@ -329,8 +338,11 @@ final class DrivenApplication {
 
     private void append(Output output) {
         log.append(output.partition, output.key, output.value, output.timestampMs, output.headers);
-        if (tasks.stream().anyMatch(task -> task.reads(output.partition))) {
-            turns.add(output.partition, output.timestampMs);
+        for (DrivenTask task : tasks) {
+            MemoryInput input = task.inputs.get(output.partition);
+            if (input != null && input.lag() == 1) {
+                turns.add(input);
+            }
         }
     }
 

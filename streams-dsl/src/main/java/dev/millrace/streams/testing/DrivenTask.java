@@ -2,6 +2,8 @@ package dev.millrace.streams.testing;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.streams.memory.MemoryInput;
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.OperatorChain;
@@ -12,7 +14,8 @@ import dev.millrace.streams.process.TaskSetup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
+import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -23,24 +26,19 @@ final class DrivenTask {
     final TaskId id;
     StoredTables tables;
 
-    private final TopicLog log;
     private final TaskBlueprint blueprint;
     private final RecordCollector collector;
-    private final Map<TopicPartition, @Nullable OffsetAndMetadata> committed = new HashMap<>();
-    /** The offset of the next record to pass to the task. */
-    private final Map<TopicPartition, Integer> positions = new HashMap<>();
+    final Map<TopicPartition, MemoryInput> inputs = new HashMap<>();
 
     private @Nullable StreamTask task;
     private @Nullable OperatorChain chain;
 
-    DrivenTask(
-            TaskId id, List<TopicPartition> inputs, TopicLog log, TaskBlueprint blueprint, RecordCollector collector) {
+    DrivenTask(TaskId id, List<TopicPartition> read, TopicLog log, TaskBlueprint blueprint, RecordCollector collector) {
         this.id = id;
         this.tables = new StoredTables(log, id.partition());
-        this.log = log;
         this.blueprint = blueprint;
         this.collector = collector;
-        inputs.forEach(partition -> committed.put(partition, null));
+        read.forEach(partition -> inputs.put(partition, new MemoryInput(id, partition, log.of(partition))));
     }
 
     StreamTask task() {
@@ -53,7 +51,8 @@ final class DrivenTask {
 
     /** Takes over the offsets of a previous topology's task that read the same partitions, and its local state if it had the same id. */
     void continueFrom(DrivenTask previous) {
-        committed.replaceAll((partition, offset) -> previous.committed.getOrDefault(partition, offset));
+        previous.inputs.forEach((partition, former) ->
+                Optional.ofNullable(inputs.get(partition)).ifPresent(input -> input.rewind(former.committed())));
         if (previous.id.equals(id)) {
             tables = previous.tables;
         }
@@ -61,8 +60,12 @@ final class DrivenTask {
 
     /** Builds the task at its committed state. */
     void open() {
-        committed.forEach((partition, offset) -> positions.put(partition, offset == null ? 0 : (int) offset.offset()));
-        var setup = new TaskSetup(id, new HashMap<>(committed), collector, blueprint.counters(), tables);
+        var committed = new HashMap<TopicPartition, @Nullable OffsetAndMetadata>();
+        inputs.forEach((partition, input) -> {
+            input.rewind(input.committed());
+            committed.put(partition, input.committed());
+        });
+        var setup = new TaskSetup(id, committed, collector, blueprint.counters(), tables);
         var built = new OperatorChain(blueprint.topics().plan().subTopology(id.subTopology()), setup, blueprint);
         chain = built;
         task = new StreamTask(setup, built);
@@ -78,33 +81,17 @@ final class DrivenTask {
         }
     }
 
-    boolean reads(TopicPartition partition) {
-        return positions.containsKey(partition);
-    }
-
     boolean hasUnreadInput() {
-        return positions.entrySet().stream()
-                .anyMatch(at -> at.getValue() < log.of(at.getKey()).size());
+        return inputs.values().stream().anyMatch(input -> input.lag() > 0);
     }
 
     /** Passes new records to the task and processes them. Returns whether there were any. */
     boolean step(long nowMs, InputLag lag) {
-        positions.replaceAll((partition, position) -> {
-            List<ConsumerRecord<byte[], byte[]>> records = log.of(partition);
-            task().add(partition, List.copyOf(records.subList(position, records.size())));
-            return records.size();
-        });
+        inputs.forEach((partition, input) -> task().add(partition, input.take(input.lag())));
         return process(nowMs, lag);
     }
 
-    /** Passes the next record of a partition to the task and processes it. */
-    void stepOne(TopicPartition partition, long nowMs, InputLag lag) {
-        int position = positions.merge(partition, 1, Integer::sum) - 1;
-        task().add(partition, List.of(log.of(partition).get(position)));
-        process(nowMs, lag);
-    }
-
-    private boolean process(long nowMs, InputLag lag) {
+    boolean process(long nowMs, InputLag lag) {
         while (task().graph().isBackfilling()) {
             task().flush();
         }
@@ -113,19 +100,14 @@ final class DrivenTask {
 
     /** Adds the committed offsets and the ends of the task's input partitions to the maps. */
     void describe(Map<TopicPartition, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {
-        committed.forEach((partition, offset) -> {
-            offsets.put(partition, offset == null ? new OffsetAndMetadata(0) : offset);
-            ends.put(partition, (long) log.of(partition).size());
+        inputs.forEach((partition, input) -> {
+            offsets.put(partition, Objects.requireNonNullElse(input.committed(), new OffsetAndMetadata(0)));
+            ends.put(partition, (long) input.records.size());
         });
     }
 
     /** Marks the processed records of the flushed task as committed. */
     void commit() {
-        StreamTask running = task();
-        positions.forEach((partition, position) -> {
-            long waiting = running.firstWaitingOffset(partition);
-            String metadata = running.graph().offsetMetadata(running.partitionTimeMs(partition));
-            committed.put(partition, new OffsetAndMetadata(waiting >= 0 ? waiting : position, metadata));
-        });
+        inputs.values().forEach(input -> input.commit(task()));
     }
 }

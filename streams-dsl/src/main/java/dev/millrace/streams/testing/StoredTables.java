@@ -1,5 +1,6 @@
 package dev.millrace.streams.testing;
 
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.state.RestorableStore;
 import dev.millrace.streams.state.table.ByteTable;
 import dev.millrace.streams.state.table.Checkpoint;

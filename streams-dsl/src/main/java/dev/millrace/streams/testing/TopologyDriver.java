@@ -4,6 +4,7 @@ import dev.millrace.schemas.client.MemoryRegistry;
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.KnownKeys;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.operator.window.WindowQueries;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.state.ProcessorStore;

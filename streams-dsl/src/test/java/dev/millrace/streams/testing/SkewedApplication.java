@@ -2,6 +2,7 @@ package dev.millrace.streams.testing;
 
 import dev.millrace.streams.Topology;
 import dev.millrace.streams.config.Settings;
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.SubTopology;
 import dev.millrace.streams.plan.TaskId;

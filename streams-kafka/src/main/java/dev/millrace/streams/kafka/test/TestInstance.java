@@ -6,18 +6,18 @@ import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.kafka.node.NodeFailures;
 import dev.millrace.streams.kafka.node.NodeGraph;
 import dev.millrace.streams.kafka.plan.KafkaTopology;
+import dev.millrace.streams.memory.MemoryInput;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.Counters;
 import dev.millrace.streams.process.InputLag;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskSetup;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -42,11 +42,10 @@ final class TestInstance {
     private final KafkaTopology topology;
     private final boolean partitioned;
     private final InputLag lag;
-    private final Map<TopicPartition, TestInput> inputs = new LinkedHashMap<>();
+    private final Map<TopicPartition, MemoryInput> inputs = new LinkedHashMap<>();
     private final Map<TaskId, StreamTask> tasks = new TreeMap<>();
 
-    /** Inputs with unread records. A heap, because tests written for Kafka's driver depend on its order among equal times. */
-    private final Queue<TestInput> ready = new PriorityQueue<>(Comparator.comparingLong(TestInput::nextTimestampMs));
+    private final Queue<MemoryInput> ready = MemoryInput.newQueue();
 
     private @Nullable StreamTask global;
     private boolean closed;
@@ -68,7 +67,9 @@ final class TestInstance {
         topology.topics().subTopologiesBySource().forEach((topic, subTopology) -> {
             for (int number = 0; number < topics.partitionCount(topic); number++) {
                 var partition = new TopicPartition(topic, number);
-                inputs.put(partition, new TestInput(partition, partitioned ? new TaskId(subTopology, number) : WHOLE));
+                TaskId task = partitioned ? new TaskId(subTopology, number) : WHOLE;
+                // All topics that match a pattern share one input, so it has its own list.
+                inputs.put(partition, new MemoryInput(task, partition, new ArrayList<>()));
             }
         });
         try {
@@ -122,9 +123,9 @@ final class TestInstance {
             topics.abort();
             ready.clear();
             var offsets = new TreeMap<TaskId, Map<TopicPartition, @Nullable OffsetAndMetadata>>();
-            for (TestInput input : inputs.values()) {
-                input.rewind();
-                offsets.computeIfAbsent(input.task, task -> new HashMap<>()).put(input.partition, input.committed);
+            for (MemoryInput input : inputs.values()) {
+                input.rewind(input.committed());
+                offsets.computeIfAbsent(input.task, task -> new HashMap<>()).put(input.partition, input.committed());
                 if (input.lag() > 0) {
                     ready.add(input);
                 }
@@ -166,9 +167,9 @@ final class TestInstance {
         tasks.put(setup.id(), new StreamTask(setup, graph));
         graph.changelogs().forEach((topic, store) -> {
             var changelog = new TopicPartition(topic, setup.id().partition());
-            List<ConsumerRecord<byte[], byte[]>> log = topics.log(changelog);
-            TestInput input = inputs.get(changelog);
-            int end = input == null ? log.size() : input.position;
+            List<ConsumerRecord<byte[], byte[]>> log = topics.log.of(changelog);
+            MemoryInput input = inputs.get(changelog);
+            int end = input == null ? log.size() : input.records.size() - input.lag();
             store.onRestoreStart(0, end);
             List<ConsumerRecord<byte[], byte[]>> records = log.subList(0, end).stream()
                     .filter(record -> record.key() != null)
@@ -194,7 +195,7 @@ final class TestInstance {
     }
 
     private void deliver(ConsumerRecord<byte[], byte[]> record) {
-        TestInput input = inputOf(record.topic(), record.partition());
+        MemoryInput input = inputOf(record.topic(), record.partition());
         if (input != null) {
             input.records.add(record);
             if (input.lag() == 1) {
@@ -208,7 +209,7 @@ final class TestInstance {
         }
     }
 
-    private @Nullable TestInput inputOf(String topic, int partition) {
+    private @Nullable MemoryInput inputOf(String topic, int partition) {
         return inputs.get(new TopicPartition(topology.topics().sourceName(topic), partition));
     }
 
@@ -218,9 +219,9 @@ final class TestInstance {
 
     private void processReady() {
         while (!ready.isEmpty()) {
-            TestInput input = ready.remove();
+            MemoryInput input = ready.remove();
             StreamTask task = requireNonNull(tasks.get(input.task));
-            task.add(input.partition, List.of(input.take()));
+            task.add(input.partition, List.of(TestTopics.copy(input.take(1).get(0))));
             if (input.lag() > 0) {
                 ready.add(input);
             }

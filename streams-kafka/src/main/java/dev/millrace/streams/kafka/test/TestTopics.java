@@ -3,6 +3,7 @@ package dev.millrace.streams.kafka.test;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.kafka.plan.KafkaTopics;
+import dev.millrace.streams.memory.TopicLog;
 import dev.millrace.streams.process.RecordCollector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,11 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /** The topics of a driver in memory, with one open transaction. */
@@ -30,7 +29,7 @@ final class TestTopics implements RecordCollector {
     private final @Nullable Integer partitions;
 
     private final Map<String, Integer> internalPartitions = new HashMap<>();
-    private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> logs = new HashMap<>();
+    final TopicLog log = new TopicLog();
     private final Map<String, Queue<ConsumerRecord<byte[], byte[]>>> unread = new HashMap<>();
     private final Set<String> produced = new TreeSet<>();
     private final Queue<ProducerRecord<byte[], byte[]>> transaction = new ArrayDeque<>();
@@ -68,7 +67,7 @@ final class TestTopics implements RecordCollector {
         if (wanted == BY_KEY || partitions == null) {
             return key == null
                     ? recordsWithoutKey.merge(topic, 1, Integer::sum) % count
-                    : BuiltInPartitioner.partitionForKey(key, count);
+                    : log.partitionFor(topic, key, count);
         }
         if (wanted < 0 || wanted >= count) {
             throw new IllegalArgumentException(
@@ -94,25 +93,8 @@ final class TestTopics implements RecordCollector {
     }
 
     ConsumerRecord<byte[], byte[]> append(ProducerRecord<byte[], byte[]> record) {
-        List<ConsumerRecord<byte[], byte[]>> log = log(new TopicPartition(record.topic(), record.partition()));
-        var stored = new ConsumerRecord<>(
-                record.topic(),
-                record.partition(),
-                log.size(),
-                record.timestamp(),
-                TimestampType.CREATE_TIME,
-                size(record.key()),
-                size(record.value()),
-                record.key(),
-                record.value(),
-                record.headers(),
-                Optional.empty());
-        log.add(stored);
-        return stored;
-    }
-
-    List<ConsumerRecord<byte[], byte[]>> log(TopicPartition partition) {
-        return logs.computeIfAbsent(partition, absent -> new ArrayList<>());
+        var partition = new TopicPartition(record.topic(), record.partition());
+        return log.append(partition, record.key(), record.value(), record.timestamp(), record.headers());
     }
 
     /** Returns the output that the test has not read yet. */
@@ -138,9 +120,5 @@ final class TestTopics implements RecordCollector {
                 record.value() == null ? null : record.value().clone(),
                 new RecordHeaders(record.headers()),
                 Optional.empty());
-    }
-
-    private static int size(byte @Nullable [] bytes) {
-        return bytes == null ? ConsumerRecord.NULL_SIZE : bytes.length;
     }
 }

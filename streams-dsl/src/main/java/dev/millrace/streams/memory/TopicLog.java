@@ -1,4 +1,4 @@
-package dev.millrace.streams.testing;
+package dev.millrace.streams.memory;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,20 +14,20 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** The topics of a test in memory: records by partition, and by topic in the order of writing. */
-final class TopicLog {
+public final class TopicLog {
 
     private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> partitions = new HashMap<>();
     private final Map<String, List<ConsumerRecord<byte[], byte[]>>> inOrder = new HashMap<>();
 
-    List<ConsumerRecord<byte[], byte[]>> of(TopicPartition partition) {
+    public List<ConsumerRecord<byte[], byte[]>> of(TopicPartition partition) {
         return partitions.computeIfAbsent(partition, fresh -> new ArrayList<>());
     }
 
-    List<ConsumerRecord<byte[], byte[]>> of(String topic) {
+    public List<ConsumerRecord<byte[], byte[]>> of(String topic) {
         return inOrder.computeIfAbsent(topic, fresh -> new ArrayList<>());
     }
 
-    void append(
+    public ConsumerRecord<byte[], byte[]> append(
             TopicPartition partition,
             byte @Nullable [] key,
             byte @Nullable [] value,
@@ -48,10 +48,11 @@ final class TopicLog {
                 Optional.empty());
         log.add(record);
         of(partition.topic()).add(record);
+        return record;
     }
 
     /** Chooses the partition by the key's hash, as Kafka's producer does, or in turn for records without a key. */
-    int partitionFor(String topic, byte @Nullable [] key, int count) {
+    public int partitionFor(String topic, byte @Nullable [] key, int count) {
         return key == null ? of(topic).size() % count : Utils.toPositive(Utils.murmur2(key)) % count;
     }
 
