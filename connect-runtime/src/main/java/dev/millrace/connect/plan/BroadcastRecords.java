@@ -1,9 +1,9 @@
 package dev.millrace.connect.plan;
 
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.millrace.connect.json.LenientJson;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,6 @@ public final class BroadcastRecords {
     private static final String COMMIT = "millrace-commit";
 
     private static final String HOOKS = "millrace-hooks";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private BroadcastRecords() {}
 
@@ -71,10 +70,6 @@ public final class BroadcastRecords {
     }
 
     private static JsonNode parse(byte[] value) {
-        try {
-            return JSON.readTree(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return LenientJson.read(value, JsonNode.class);
     }
 }

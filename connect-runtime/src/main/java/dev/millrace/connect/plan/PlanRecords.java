@@ -1,9 +1,10 @@
 package dev.millrace.connect.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connect.json.LenientJson;
 import dev.millrace.connect.plan.PlanEvent.ConnectorConfigured;
 import dev.millrace.connect.plan.PlanEvent.ConnectorRemoved;
 import dev.millrace.connect.plan.PlanEvent.TargetStateRemoved;
@@ -29,8 +30,6 @@ public final class PlanRecords {
 
     /** A field of a target state, which Kafka Connect and earlier releases ignore. */
     private static final String SUSPENDED = "millrace.suspended";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private PlanRecords() {}
 
@@ -99,11 +98,7 @@ public final class PlanRecords {
     }
 
     static Entry entry(String key, ObjectNode value) {
-        try {
-            return new Entry(key, JSON.writeValueAsBytes(value));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return new Entry(key, LenientJson.bytes(value));
     }
 
     /** Returns the event of a record. Empty if the plan does not know its kind or value. */
@@ -147,7 +142,8 @@ public final class PlanRecords {
         return Optional.empty();
     }
 
-    private static Optional<TaskId> readTask(String text) {
+    /** Reads the end of a key, such as {@code orders-0}. */
+    public static Optional<TaskId> readTask(String text) {
         int dash = text.lastIndexOf('-');
         String number = text.substring(dash + 1);
         return dash < 1 || !number.matches("\\d{1,9}")

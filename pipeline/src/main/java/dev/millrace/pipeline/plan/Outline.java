@@ -1,11 +1,10 @@
 package dev.millrace.pipeline.plan;
 
+import static dev.millrace.connect.json.LenientJson.JSON;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.secret.LiteralSecrets;
@@ -43,8 +42,6 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
     private static final String URL = "connection.url";
     private static final String USER = "connection.user";
     private static final String PASSWORD = "connection.password";
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /**
      * The topics of a job.

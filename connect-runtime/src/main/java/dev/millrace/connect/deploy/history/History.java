@@ -1,7 +1,7 @@
 package dev.millrace.connect.deploy.history;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import java.io.IOException;
@@ -35,8 +35,6 @@ public final class History {
             new Kind<>("rollout", DeploymentRevision.class, DeploymentRevision::number);
     private static final Kind<Annotations> ANNOTATIONS = new Kind<>("annotations", Annotations.class, only -> 0);
     private static final Kind<Footprint> FOOTPRINT = new Kind<>("footprint", Footprint.class, only -> 0);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private record Kind<T>(String prefix, Class<T> type, ToIntFunction<T> number) {
         String key(int number, String name) {

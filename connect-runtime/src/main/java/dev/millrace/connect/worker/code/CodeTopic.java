@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.code;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.connect.worker.storage.StorageTopics;
@@ -27,8 +27,6 @@ final class CodeTopic implements CodeLog {
 
     private static final int PARTITIONS = 2;
     private static final Duration CLOSE = Duration.ofSeconds(2);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private final CodeCluster cluster;
     private final String name;

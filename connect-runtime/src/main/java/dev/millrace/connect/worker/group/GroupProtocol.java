@@ -1,9 +1,8 @@
 package dev.millrace.connect.worker.group;
 
+import static dev.millrace.connect.json.LenientJson.JSON;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.group.Announcement;
 import dev.millrace.connect.plan.group.Assignor;
 import dev.millrace.connect.plan.group.Grant;
@@ -30,10 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class GroupProtocol implements ConsumerPartitionAssignor, Configurable {
     /** The consumer setting whose value is the {@link GroupMember}. */
     static final String MEMBER = "millrace.group.member";
-
-    /** Newer workers may add fields. */
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private @Nullable GroupMember member;
 

@@ -3,11 +3,8 @@ package dev.millrace.connect.worker.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.millrace.connect.json.LenientJson;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -32,8 +29,6 @@ import org.slf4j.LoggerFactory;
 public final class PeerCalls implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerCalls.class);
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** Keys and values are JSON objects, which earlier releases take for the activity of no connector. */
     private static final String KEY_START = "{\"peer\":";
@@ -95,7 +90,7 @@ public final class PeerCalls implements AutoCloseable {
             if (!new String(record.key(), UTF_8).startsWith(KEY_START)) {
                 activities.read(record);
             } else if (record.value() != null) {
-                onMessage(parse(record.value()));
+                onMessage(LenientJson.read(record.value(), Message.class));
             }
         };
     }
@@ -148,16 +143,8 @@ public final class PeerCalls implements AutoCloseable {
                     new ConnectException("The workers share no activity topic: see the log of their start"));
         }
         byte[] key = (KEY_START + TextNode.valueOf(workerId) + "}").getBytes(UTF_8);
-        return log.append(topic, key, JSON.valueToTree(message).toString().getBytes(UTF_8))
+        return log.append(topic, key, LenientJson.bytes(message))
                 .thenCombine(log.append(topic, key, null), (sent, removed) -> true);
-    }
-
-    private static Message parse(byte[] value) {
-        try {
-            return JSON.readValue(value, Message.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Interrupts no handler, since that would close the files of an embedded database. */

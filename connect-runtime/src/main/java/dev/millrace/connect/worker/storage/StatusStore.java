@@ -1,9 +1,11 @@
 package dev.millrace.connect.worker.storage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connect.json.LenientJson;
+import dev.millrace.connect.plan.PlanRecords;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.worker.answer.RunState;
@@ -37,7 +39,6 @@ public final class StatusStore implements StorageLog.Reader {
     private static final String TASK = "status-task-";
     private static final String TOPIC = "status-topic-";
     private static final String TOPIC_OF = ":connector-";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String topic;
     private final Map<String, Status> connectors = new ConcurrentHashMap<>();
@@ -140,7 +141,7 @@ public final class StatusStore implements StorageLog.Reader {
         if (!use.id().equals(Uuid.ZERO_UUID)) {
             fields.put("id", use.id().toString());
         }
-        append(log, TOPIC + used + TOPIC_OF + connector, write(value));
+        append(log, TOPIC + used + TOPIC_OF + connector, LenientJson.bytes(value));
     }
 
     public void remove(StorageLog log, WorkId id) {
@@ -167,20 +168,12 @@ public final class StatusStore implements StorageLog.Reader {
     }
 
     private static byte[] encode(Status status, int generation) {
-        return write(JSON.createObjectNode()
+        return LenientJson.bytes(JSON.createObjectNode()
                 .put("state", status.state().name())
                 .put("trace", status.trace())
                 .put("worker_id", status.workerId())
                 .put("generation", generation)
                 .put("version", status.version()));
-    }
-
-    private static byte[] write(ObjectNode value) {
-        try {
-            return JSON.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private CompletableFuture<?> append(StorageLog log, String key, byte @Nullable [] value) {
@@ -204,11 +197,7 @@ public final class StatusStore implements StorageLog.Reader {
         if (key.startsWith(CONNECTOR)) {
             keep(connectors, key.substring(CONNECTOR.length()), value);
         } else if (key.startsWith(TASK)) {
-            String text = key.substring(TASK.length());
-            int dash = text.lastIndexOf('-');
-            if (dash > 0 && text.substring(dash + 1).matches("\\d{1,9}")) {
-                keep(tasks, new TaskId(text.substring(0, dash), Integer.parseInt(text.substring(dash + 1))), value);
-            }
+            PlanRecords.readTask(key.substring(TASK.length())).ifPresent(task -> keep(tasks, task, value));
         } else if (key.startsWith(TOPIC) && key.contains(TOPIC_OF)) {
             int split = key.lastIndexOf(TOPIC_OF);
             keepTopic(key.substring(split + TOPIC_OF.length()), key.substring(TOPIC.length(), split), value);

@@ -1,7 +1,8 @@
 package dev.millrace.pipeline.operate.rewind;
 
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.pipeline.PipelineException;
@@ -24,7 +25,6 @@ final class TopicRenewal {
     private static final String NOTE = "topics";
     private static final int ATTEMPTS = 20;
     private static final long PAUSE_MS = 100;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Many topics have the same. */
     private record Form(int partitions, short replicas, Map<String, String> config) {}

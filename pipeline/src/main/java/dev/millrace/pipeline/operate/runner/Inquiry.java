@@ -1,13 +1,12 @@
 package dev.millrace.pipeline.operate.runner;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connect.json.LenientJson;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Asks the worker that runs an operation for its state, and may cancel it. An id ends with {@code @} and that worker. */
 record Inquiry(String id, boolean withValues, boolean cancels) {
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
     /** Longer than a dead worker usually stays in its group. */
@@ -57,8 +54,10 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
                 return reply.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new Answer(
-                                parse(reply, OperationState.class),
-                                parse(reply, JsonNode.class).path(REFUSAL).textValue()));
+                                LenientJson.read(reply, OperationState.class),
+                                LenientJson.read(reply, JsonNode.class)
+                                        .path(REFUSAL)
+                                        .textValue()));
             } catch (CompletionException e) {
                 Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
                 if (!(cause instanceof TimeoutException) || System.nanoTime() - startNs > SILENCE_MAX.toNanos()) {
@@ -73,18 +72,10 @@ record Inquiry(String id, boolean withValues, boolean cancels) {
     }
 
     static String reply(String request, Function<Inquiry, Optional<Answer>> answer) {
-        return answer.apply(parse(request.substring(OperationRunner.PEER_SERVICE.length()), Inquiry.class))
+        return answer.apply(LenientJson.read(request.substring(OperationRunner.PEER_SERVICE.length()), Inquiry.class))
                 .map(found -> JSON.<ObjectNode>valueToTree(found.state())
                         .put(REFUSAL, found.refusal())
                         .toString())
                 .orElse("");
-    }
-
-    private static <T> T parse(String text, Class<T> type) {
-        try {
-            return JSON.readValue(text, type);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,14 +1,13 @@
 package dev.millrace.console.peers;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import static dev.millrace.connect.json.LenientJson.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connect.json.LenientJson;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.console.ConsoleContext;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +21,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Asks workers, this one included. Any thread. */
 public record Peers(ConsoleContext context) {
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /** @param missing a line for each worker without an answer */
     public record Answers<A>(List<A> values, List<String> missing) {}
@@ -64,7 +60,7 @@ public record Peers(ConsoleContext context) {
     }
 
     private static <A> A read(String reply, Question<A> question) {
-        JsonNode json = parse(reply);
+        JsonNode json = LenientJson.read(reply, JsonNode.class);
         if (json.has("status")) {
             throw new RequestRefusedException(
                     json.path("status").asInt(), json.path("message").asText());
@@ -74,7 +70,7 @@ public record Peers(ConsoleContext context) {
 
     /** Answers another worker's request, if it is one of these kinds of questions. */
     public String answer(String request, List<Class<? extends Question<?>>> kinds) {
-        JsonNode json = parse(request);
+        JsonNode json = LenientJson.read(request, JsonNode.class);
         Class<? extends Question<?>> kind = kinds.stream()
                 .filter(known -> known.getSimpleName().equals(json.path("kind").asText()))
                 .findFirst()
@@ -89,13 +85,5 @@ public record Peers(ConsoleContext context) {
             reply.put("status", e.status()).put("message", e.getMessage());
         }
         return reply.toString();
-    }
-
-    private static JsonNode parse(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
