@@ -1,12 +1,15 @@
 package dev.millrace.connect.plugin;
 
-import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 
 /**
  * The first part of a class file (JVMS §4): its name, superclass and interfaces. Reading it is faster than loading the
@@ -17,75 +20,36 @@ import org.jspecify.annotations.Nullable;
 public record ClassHeader(String name, int access, @Nullable String parent, List<String> interfaces) {
 
     private static final int MAGIC = 0xCAFEBABE;
-    private static final int UTF8 = 1;
-    private static final int CLASS = 7;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
+    private static final int VERSION_AT = 4;
 
     boolean isConcrete() {
         return !Modifier.isAbstract(access) && !Modifier.isInterface(access) && Modifier.isPublic(access);
     }
 
     /**
-     * Reads a class file.
+     * Reads a class file of any version.
      *
-     * @throws IOException also if it is no class file
+     * @throws IOException also if it is no class file; an {@link EOFException} if it is damaged
      */
     public static ClassHeader read(InputStream classFile) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(classFile.readAllBytes());
         try {
-            return parse(classFile);
-        } catch (IndexOutOfBoundsException e) {
-            throw new IOException("broken constant pool", e);
-        }
-    }
-
-    private static ClassHeader parse(InputStream classFile) throws IOException {
-        DataInputStream in = new DataInputStream(classFile);
-        if (in.readInt() != MAGIC) {
-            throw new IOException("not a class file");
-        }
-        in.readInt(); // version
-        int poolSize = in.readUnsignedShort();
-        @Nullable String[] strings = new @Nullable String[poolSize];
-        int[] classNames = new int[poolSize];
-        for (int i = 1; i < poolSize; i++) {
-            int tag = in.readUnsignedByte();
-            switch (tag) {
-                case UTF8 -> strings[i] = in.readUTF();
-                case CLASS -> classNames[i] = in.readUnsignedShort();
-                default -> in.skipNBytes(size(tag));
+            if (bytes.getInt(0) != MAGIC) {
+                throw new IOException("not a class file");
             }
-            if (tag == LONG || tag == DOUBLE) {
-                i++; // These take two places in the pool.
-            }
+            // ASM refuses versions that are newer than itself, although their headers have the same form.
+            var file = new ClassReader(bytes.putInt(VERSION_AT, Opcodes.V17).array());
+            return new ClassHeader(
+                    dotted(file.getClassName()),
+                    file.getAccess(),
+                    file.getSuperName() == null ? null : dotted(file.getSuperName()),
+                    Stream.of(file.getInterfaces()).map(ClassHeader::dotted).toList());
+        } catch (RuntimeException e) { // ASM does not check its input.
+            throw new EOFException("damaged class file: " + e);
         }
-        int access = in.readUnsignedShort();
-        String name = name(strings, classNames, in.readUnsignedShort());
-        int parentIndex = in.readUnsignedShort();
-        String parent = parentIndex == 0 ? null : name(strings, classNames, parentIndex);
-        int interfaceCount = in.readUnsignedShort();
-        List<String> interfaces = new ArrayList<>(interfaceCount);
-        for (int i = 0; i < interfaceCount; i++) {
-            interfaces.add(name(strings, classNames, in.readUnsignedShort()));
-        }
-        return new ClassHeader(name, access, parent, interfaces);
     }
 
-    private static String name(@Nullable String[] strings, int[] classNames, int index) throws IOException {
-        String name = strings[classNames[index]];
-        if (name == null) {
-            throw new IOException("broken constant pool");
-        }
-        return name.replace('/', '.');
-    }
-
-    private static int size(int tag) throws IOException {
-        return switch (tag) {
-            case 8, 16, 19, 20 -> 2; // String, MethodType, Module, Package
-            case 15 -> 3; // MethodHandle
-            case 3, 4, 9, 10, 11, 12, 17, 18 -> 4; // Integer, Float, references, NameAndType, dynamics
-            case LONG, DOUBLE -> 8;
-            default -> throw new IOException("unknown constant " + tag);
-        };
+    private static String dotted(String internalName) {
+        return internalName.replace('/', '.');
     }
 }

@@ -1,9 +1,11 @@
 package dev.millrace.connect.plugin;
 
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,14 @@ public class ExitGuardClassLoader extends URLClassLoader {
     /** @param name appears in stack traces; null for none */
     public ExitGuardClassLoader(@Nullable String name, List<URL> urls, ClassLoader parent) {
         super(name, urls.toArray(URL[]::new), parent);
+    }
+
+    public static URL url(Path jarOrFolder) {
+        try {
+            return jarOrFolder.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException("No local file: " + jarOrFolder, e);
+        }
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.millrace.connect.plugin;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,10 +44,6 @@ final class KafkaRuntime extends ExitGuardClassLoader {
             }
         }
         return new KafkaRuntime(archives, worker);
-    }
-
-    private static URL url(Path jar) throws MalformedURLException {
-        return jar.toUri().toURL();
     }
 
     /** Loads a class that a plugin does not contain: from the worker, else from Kafka's runtime. */

@@ -1,7 +1,6 @@
 package dev.millrace.connect.plugin;
 
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -146,15 +145,7 @@ record PluginLocation(Path path, List<Path> parts) {
     }
 
     List<URL> urls() {
-        return parts.stream().map(PluginLocation::url).toList();
-    }
-
-    private static URL url(Path path) {
-        try {
-            return path.toUri().toURL();
-        } catch (MalformedURLException e) {
-            throw new IllegalStateException(e);
-        }
+        return parts.stream().map(ExitGuardClassLoader::url).toList();
     }
 
     private static List<Path> list(Path folder) throws IOException {

@@ -1,8 +1,8 @@
 package dev.millrace.pipeline.code;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.connect.plugin.ExitGuardClassLoader;
 import java.io.File;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Optional;
@@ -19,19 +19,11 @@ public final class JarFolder {
         var loader = new URLClassLoader(
                 Stream.of(jars == null ? new File[0] : jars)
                         .sorted()
-                        .map(JarFolder::url)
+                        .map(jar -> ExitGuardClassLoader.url(jar.toPath()))
                         .toArray(URL[]::new),
                 service.getClassLoader());
         try (ContextClassLoader ignored = ContextClassLoader.use(loader)) {
             return ServiceLoader.load(service, loader).findFirst();
-        }
-    }
-
-    private static URL url(File jar) {
-        try {
-            return jar.toURI().toURL();
-        } catch (MalformedURLException e) {
-            throw new IllegalArgumentException("No local file: " + jar, e);
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.millrace.pipeline.code;
 import dev.millrace.connect.plugin.ExitGuardClassLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -31,14 +30,6 @@ public final class JobClassLoader {
     }
 
     private static URL[] urls(List<Path> classPath) {
-        URL[] urls = new URL[classPath.size()];
-        for (int i = 0; i < urls.length; i++) {
-            try {
-                urls[i] = classPath.get(i).toUri().toURL();
-            } catch (MalformedURLException e) {
-                throw new IllegalArgumentException("No local file: " + classPath.get(i), e);
-            }
-        }
-        return urls;
+        return classPath.stream().map(ExitGuardClassLoader::url).toArray(URL[]::new);
     }
 }

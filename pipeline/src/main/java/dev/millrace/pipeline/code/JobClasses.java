@@ -5,7 +5,6 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.kafka.KafkaJob;
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -165,7 +164,7 @@ final class JobClasses {
 
     private Optional<ClassHeader> header(String name) throws IOException {
         try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + SUFFIX)) {
-            return file == null ? Optional.empty() : Optional.of(ClassHeader.read(new BufferedInputStream(file)));
+            return file == null ? Optional.empty() : Optional.of(ClassHeader.read(file));
         } catch (EOFException e) {
             return Optional.empty(); // A damaged class file is no job.
         }
