@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,6 +49,8 @@ public record ClusterAdmin(Admin client, Duration timeout) {
 
     /** Sinks ask for ids during a rebalance, which holds up the other tasks. */
     private static final int IDS_TIMEOUT_MS = 15_000;
+
+    private static final Duration RECHECK = Duration.ofMillis(5);
 
     public ClusterAdmin(Admin client) {
         this(client, StorageLog.TIMEOUT);
@@ -146,6 +149,19 @@ public record ClusterAdmin(Admin client, Duration timeout) {
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         return get(
                 offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED), "find the ends of topics");
+    }
+
+    /** Waits until a reader of committed records reaches this end. A commit is acknowledged before its marker reaches the partition. */
+    void awaitStable(TopicPartition partition, long end) {
+        String action = "read topic " + partition.topic();
+        for (long startNs = System.nanoTime(); System.nanoTime() - startNs <= timeout.toNanos(); ) {
+            var stable = offsets(List.of(partition), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+            if (get(stable, action).getOrDefault(partition, 0L) >= end) {
+                return;
+            }
+            LockSupport.parkNanos(RECHECK.toNanos());
+        }
+        throw new ConnectException("Could not " + action + ": a transaction stays open");
     }
 
     /** Asks for an offset of each partition, without waiting. */

@@ -11,12 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
@@ -80,21 +76,7 @@ public final class OffsetStore implements StorageLog.Reader {
         List<Future<?>> writes = new ArrayList<>();
         changes.forEach((partition, offset) ->
                 writes.add(log.append(topic, key(connector, partition), value(connector, offset))));
-        for (Future<?> write : writes) {
-            try {
-                write.get(writeTimeout.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (ExecutionException e) {
-                throw new ConnectException("Could not write offsets to topic " + topic + ": " + e.getMessage(), e);
-            } catch (TimeoutException e) {
-                throw new ConnectException(
-                        "Could not write offsets to topic " + topic + ": no answer for " + writeTimeout.toSeconds()
-                                + " s",
-                        e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ConnectException("Interrupted while offsets were written to topic " + topic, e);
-            }
-        }
+        writes.forEach(write -> Futures.get(write, "write offsets to topic " + topic, writeTimeout));
     }
 
     /** Returns all current offsets of a connector, by partition. */

@@ -160,7 +160,7 @@ public final class StorageLog implements AutoCloseable {
             if (readers.containsKey(partition.topic())) {
                 Futures.get(readTo(partition.topic(), Map.of(partition, end)), "read topic " + partition.topic());
             } else if (admin != null) {
-                StableOffset.await(admin, partition, end);
+                new ClusterAdmin(admin).awaitStable(partition, end);
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.millrace.operations.cluster.groups;
 
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.operations.cluster.Offsets;
@@ -114,9 +115,7 @@ public final class GroupChanges {
     }
 
     private static List<TopicPartition> choose(List<TopicDescription> topics, List<Integer> numbers) {
-        List<TopicPartition> chosen = topics.stream()
-                .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new TopicPartition(topic.name(), partition.partition())))
+        List<TopicPartition> chosen = ClusterAdmin.partitionsOf(topics).stream()
                 .filter(partition -> numbers.isEmpty() || numbers.contains(partition.partition()))
                 .toList();
         for (int number : topics.isEmpty() ? List.<Integer>of() : numbers) {
