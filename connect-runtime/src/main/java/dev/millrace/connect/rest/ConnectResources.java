@@ -1,6 +1,9 @@
 package dev.millrace.connect.rest;
 
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.deployment.Annotations;
+import dev.millrace.connect.worker.deployment.Deployments;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,8 +32,10 @@ public final class ConnectResources {
         resources.add(new LoggersResource(worker));
         resources.add(new StatusDetailsResource(worker));
         resources.add(new CatchUpFilter(worker));
-        resources.addAll(DeployResources.of(worker));
-        resources.addAll(RecordResources.of(worker));
+        resources.add(new DeployResource(worker, new Deployments(worker, InstantSource.system())));
+        resources.add(new AnnotationsResource(new Annotations(worker)));
+        resources.add(new CodeResource(worker));
+        resources.add(new DeadLettersResource(worker));
         resources.add(new ErrorMapper());
         resources.add(new JsonErrorMapper());
         if (!worker.restExtensions().isEmpty()) {

@@ -9,6 +9,7 @@ import dev.millrace.console.api.ConsoleResources;
 import dev.millrace.console.api.PeerAnswers;
 import dev.millrace.server.config.ConsoleAccess;
 import dev.millrace.server.config.ServerConfig;
+import dev.millrace.server.history.HistoryResource;
 import dev.millrace.server.history.Recorder;
 import dev.millrace.server.http.ConsoleRoutes;
 import dev.millrace.server.http.LoginGate;
@@ -65,7 +66,7 @@ final class ConsoleService implements AutoCloseable {
         routes.serve(
                 () -> {
                     Set<Object> resources = new HashSet<>(ConsoleResources.of(open(registryUrl, privateRegistry)));
-                    resources.add(RecordedLastHour.resource(lastHour));
+                    resources.add(new HistoryResource(lastHour));
                     for (Object resource : restApi) {
                         if (resource instanceof ExtensionComponents) {
                             resources.add(resource);

@@ -66,10 +66,18 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the figures of this node: {@code cpu} in cores, {@code heapBytes}, and on Linux {@code residentBytes}. With a
+     * broker also {@code recordsIn}, {@code recordsOut}, {@code bytesIn}, {@code bytesOut} and {@code requests} per second.
+     */
     public Samples node() {
         return node.of(NODE);
     }
 
+    /**
+     * Returns the figures of a connector or job on all workers: {@code rate} in records per second, {@code lag} if it is
+     * known, and {@code errors}, the failed records since its tasks' start. Has no samples for an unknown name.
+     */
     public Samples connector(String name) {
         return connectors.of(name);
     }

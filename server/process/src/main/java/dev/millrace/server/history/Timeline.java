@@ -1,9 +1,12 @@
 package dev.millrace.server.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest samples of some subjects in rings of a fixed size. A subject that a sample lacks is forgotten.
@@ -14,9 +17,9 @@ public final class Timeline {
     /**
      * The samples of a subject, oldest first.
      *
-     * @param series a value for each time; NaN where it is unknown
+     * @param series a value for each time; null where it is unknown
      */
-    public record Samples(long[] timesMs, Map<String, float[]> series) {}
+    public record Samples(long[] timesMs, Map<String, List<@Nullable Float>> series) {}
 
     private record Subject(long firstSample, Map<String, float[]> rings) {}
 
@@ -63,11 +66,12 @@ public final class Timeline {
         long first = Math.max(subject.firstSample(), samples - timesMs.length);
         long[] times = new long[(int) (samples - first)];
         Arrays.setAll(times, i -> timesMs[slot(first + i)]);
-        Map<String, float[]> series = new TreeMap<>();
+        Map<String, List<@Nullable Float>> series = new TreeMap<>();
         subject.rings().forEach((figure, ring) -> {
-            float[] values = new float[times.length];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = ring[slot(first + i)];
+            List<@Nullable Float> values = new ArrayList<>();
+            for (int i = 0; i < times.length; i++) {
+                float value = ring[slot(first + i)];
+                values.add(Float.isNaN(value) ? null : value);
             }
             series.put(figure, values);
         });

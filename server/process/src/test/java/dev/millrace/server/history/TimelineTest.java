@@ -20,7 +20,7 @@ class TimelineTest {
         }
 
         assertThat(timeline.of("a").timesMs()).containsExactly(30, 40, 50);
-        assertThat(timeline.of("a").series().get("rate")).containsExactly(3, 4, 5);
+        assertThat(timeline.of("a").series().get("rate")).containsExactly(3f, 4f, 5f);
     }
 
     @Test
@@ -30,7 +30,7 @@ class TimelineTest {
         timeline.add(30, Map.of("a", Map.of("lag", 8.0)));
         timeline.add(40, Map.of("a", rate(4)));
 
-        assertThat(timeline.of("a").series().get("lag")).containsExactly(Float.NaN, 8, Float.NaN);
+        assertThat(timeline.of("a").series().get("lag")).containsExactly(null, 8f, null);
     }
 
     @Test

@@ -1,9 +1,7 @@
-package dev.millrace.console.api;
+package dev.millrace.server.history;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
-import dev.millrace.console.history.Figures;
-import dev.millrace.console.history.LastHour;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -16,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 public final class HistoryResource {
 
-    private final LastHour lastHour;
+    private final Recorder lastHour;
 
-    public HistoryResource(LastHour lastHour) {
+    public HistoryResource(Recorder lastHour) {
         this.lastHour = lastHour;
     }
 
     @GET
     @Needs(HttpRole.LOOK)
-    public Figures history(@QueryParam("connector") @Nullable String connector) {
+    public Timeline.Samples history(@QueryParam("connector") @Nullable String connector) {
         return connector == null ? lastHour.node() : lastHour.connector(connector);
     }
 }
