@@ -55,8 +55,10 @@ public final class ConnectTypes {
         return type.hasVersion() ? schema.version(1) : schema;
     }
 
+    /** @param precision 0 for any number of digits */
     public static SchemaBuilder decimal(int precision, int scale) {
-        return Decimal.builder(scale).parameter(PRECISION, Integer.toString(precision));
+        SchemaBuilder decimal = Decimal.builder(scale);
+        return precision > 0 ? decimal.parameter(PRECISION, Integer.toString(precision)) : decimal;
     }
 
     /** Returns the digits of a decimal; 0 if its schema does not tell them. */

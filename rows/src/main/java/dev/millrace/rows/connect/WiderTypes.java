@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -151,9 +150,8 @@ public final class WiderTypes {
         }
         int scale = Math.max(scale(first), scale(second));
         int wholeDigits = Math.max(wholeDigits(first), wholeDigits(second));
-        return wholeDigits == Integer.MAX_VALUE
-                ? Decimal.schema(scale)
-                : ConnectTypes.decimal(wholeDigits + scale, scale).build();
+        int precision = wholeDigits == Integer.MAX_VALUE ? 0 : wholeDigits + scale;
+        return ConnectTypes.decimal(precision, scale).build();
     }
 
     private static boolean fitsFloat64(Schema number) {

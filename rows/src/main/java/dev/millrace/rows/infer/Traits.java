@@ -38,8 +38,13 @@ public final class Traits {
     static final long BEYOND_INT64 = 1 << 13;
     public static final long BEYOND_FLOAT64 = 1 << 14;
     static final long BEYOND_SQL_DECIMAL = 1 << 15;
+
+    /** A cell with more digits than every float64 keeps. */
     static final long MANY_DIGITS = 1 << 16;
+
+    /** An exponent, or in JSON so many digits that only a program prints them. */
     static final long PRINTED_FLOAT = 1 << 17;
+
     static final long EXPONENT_WITHOUT_POINT = 1 << 18;
     static final long POINT = 1 << 19;
 

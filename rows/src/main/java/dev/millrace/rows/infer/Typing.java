@@ -44,18 +44,19 @@ public enum Typing {
 
     private String number(long traits, boolean isComplete) {
         int scale = Traits.scale(traits);
-        boolean areFloats = !hasAny(traits, Traits.BEYOND_FLOAT64);
-        boolean isFixed = isComplete && scale >= FIXED_SCALE_MIN && !hasAny(traits, Traits.MANY_DIGITS);
         if (this == PLAIN_CELLS) {
-            return !areFloats || hasAny(traits, Traits.EXPONENT_WITHOUT_POINT)
-                    ? "string"
-                    : scale == 0 ? "int64" : "float64";
-        } else if (scale == 0 && !hasAny(traits, Traits.BEYOND_INT64)) {
+            String plain = scale == 0 ? "int64" : "float64";
+            return hasAny(traits, Traits.BEYOND_FLOAT64 | Traits.EXPONENT_WITHOUT_POINT) ? "string" : plain;
+        }
+        boolean hasManyDigits = hasAny(traits, Traits.MANY_DIGITS);
+        boolean hasFixedScale = isComplete && scale >= FIXED_SCALE_MIN && !hasManyDigits;
+        boolean arePrintedFloats = hasAny(traits, Traits.PRINTED_FLOAT) || (hasManyDigits && scale < 0);
+        if (scale == 0 && !hasAny(traits, Traits.BEYOND_INT64)) {
             return "int64";
-        } else if (isFixed || (scale == 0 && this == DOCUMENTS)) {
+        } else if (hasFixedScale || (scale == 0 && this == DOCUMENTS)) {
             return "decimal(" + scale + ")";
-        } else if (areFloats && hasAny(traits, Traits.PRINTED_FLOAT | (scale < 0 ? Traits.MANY_DIGITS : 0))) {
-            return "float64"; // A program has printed its doubles.
+        } else if (arePrintedFloats && !hasAny(traits, Traits.BEYOND_FLOAT64)) {
+            return "float64";
         }
         return this == CELLS && hasAny(traits, Traits.PRINTED_FLOAT | Traits.BEYOND_SQL_DECIMAL) ? "string" : "decimal";
     }

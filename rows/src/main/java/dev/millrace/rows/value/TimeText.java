@@ -40,6 +40,15 @@ public final class TimeText {
         return common != null ? common : parseAnyForm(text);
     }
 
+    /** Like {@link #parse}, and returns null for a day, time or zone that does not exist, too. */
+    public static @Nullable Temporal parseIfValid(String text) {
+        try {
+            return parse(text);
+        } catch (ValueException e) {
+            return null;
+        }
+    }
+
     static @Nullable Temporal parseAnyForm(String text) throws ValueException {
         String stripped = text.strip();
         Matcher dated = DATED.matcher(stripped);

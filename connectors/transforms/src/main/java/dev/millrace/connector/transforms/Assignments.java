@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -41,7 +42,7 @@ final class Assignments {
             found = next(start);
             String expression =
                     text.substring(from, found ? start.start() : text.length()).replaceFirst(";\\s*$", "");
-            assignments.add(new Assignment(target, type == null ? null : ResultSchemas.named(type), expression));
+            assignments.add(new Assignment(target, type == null ? null : TypeNames.optional(type), expression));
         }
         return assignments;
     }

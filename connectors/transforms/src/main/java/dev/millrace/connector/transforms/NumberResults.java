@@ -1,5 +1,6 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.TypeNames;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import org.apache.kafka.connect.connector.ConnectRecord;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Gives the numbers that an expression computes one schema, so that the column made for the first holds all. One thread only. */
 final class NumberResults {
 
-    private static final Schema ANY_DECIMAL = ResultSchemas.named("decimal");
+    private static final Schema ANY_DECIMAL = TypeNames.optional("decimal");
 
     /** A result with so many digits comes from a quotient that does not end. */
     private static final int ENDLESS_DIGITS = 30;

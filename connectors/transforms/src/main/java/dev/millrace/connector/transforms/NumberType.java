@@ -2,6 +2,7 @@ package dev.millrace.connector.transforms;
 
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
+import dev.millrace.rows.connect.TypeNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntBinaryOperator;
@@ -113,6 +114,6 @@ record NumberType(Width width, int scale) {
         if (before != null && equals(of(before))) {
             return FieldAccess.optional(before);
         }
-        return ResultSchemas.named(scale == ANY_SCALE ? "decimal" : "decimal(" + scale + ")");
+        return TypeNames.optional(scale == ANY_SCALE ? "decimal" : "decimal(" + scale + ")");
     }
 }

@@ -26,7 +26,7 @@ final class ResultSchemas {
 
     private static final Set<LogicalType> CONNECT_TIMES =
             EnumSet.of(LogicalType.CONNECT_DATE, LogicalType.CONNECT_TIME, LogicalType.CONNECT_TIMESTAMP);
-    private static final Schema VARIABLE_SCALE_DECIMAL = named("decimal");
+    private static final Schema VARIABLE_SCALE_DECIMAL = TypeNames.optional("decimal");
     private static final Map<Class<?>, Schema> SCALARS = Map.of(
             String.class,
             Schema.OPTIONAL_STRING_SCHEMA,
@@ -42,11 +42,6 @@ final class ResultSchemas {
             Timestamp.builder().optional().build());
 
     private ResultSchemas() {}
-
-    /** Returns the schema of a declared type. */
-    static Schema named(String name) {
-        return TypeNames.builder(name).optional().build();
-    }
 
     /** Returns whether values of a schema, or the items of its lists, are dates, times or durations. */
     static boolean isTime(Schema schema) {

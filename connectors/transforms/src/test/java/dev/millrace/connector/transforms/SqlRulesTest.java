@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.TypeNames;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -104,7 +105,7 @@ class SqlRulesTest {
         Struct mapped = (Struct) mapping.apply(order).value();
 
         Schema schema = mapped.schema().field("result").schema();
-        assertThat(schema).isEqualTo(ResultSchemas.named(type));
+        assertThat(schema).isEqualTo(TypeNames.optional(type));
         assertThat(ConnectValues.toJava(schema, mapped.get("result"))).hasToString(result);
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.connector.elasticsearch.sink.document.DocumentJson;
 import dev.millrace.connector.elasticsearch.sink.document.IndexName;
 import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,11 +102,7 @@ public final class ElasticsearchSinkConfig {
     }
 
     private static IndexName indexName(String setting, String format) {
-        try {
-            return new IndexName(format);
-        } catch (IllegalArgumentException e) {
-            throw new SettingException(setting, String.valueOf(e.getMessage()));
-        }
+        return SettingValues.read(setting, () -> new IndexName(format));
     }
 
     String connector() {

@@ -46,12 +46,8 @@ public final class LooseValues {
 
     /** Returns a date, or a timestamp with or without an offset. */
     public static Object dated(String text) {
-        try {
-            Temporal time = TimeText.parse(text);
-            return time != null && time.isSupported(ChronoField.YEAR) ? time : text;
-        } catch (ValueException e) {
-            return text;
-        }
+        Temporal time = TimeText.parseIfValid(text);
+        return time != null && time.isSupported(ChronoField.YEAR) ? time : text;
     }
 
     public static Object time(String text) {

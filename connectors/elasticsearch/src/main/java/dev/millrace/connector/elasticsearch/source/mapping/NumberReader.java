@@ -2,9 +2,8 @@ package dev.millrace.connector.elasticsearch.source.mapping;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.rows.ValueException;
-import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
-import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.connect.TypeNames;
 import dev.millrace.rows.value.Numbers;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
@@ -17,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 record NumberReader(String path, String type, Schema schema) implements FieldReader {
 
     private static final Schema WHOLE_DECIMAL = Decimal.builder(0).optional().build();
-    private static final Schema ANY_DECIMAL =
-            ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).optional().build();
+    private static final Schema ANY_DECIMAL = TypeNames.optional("decimal");
 
     /** Returns null for a type that is no number. */
     static @Nullable Schema schema(String type) {

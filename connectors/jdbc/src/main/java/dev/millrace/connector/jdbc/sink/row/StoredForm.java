@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.SqlText;
-import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.TimeText;
 import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
@@ -65,12 +64,8 @@ final class StoredForm {
     }
 
     private static boolean isCommonTime(Object value) {
-        try {
-            return (value instanceof String text ? TimeText.parse(text) : value) instanceof Temporal time
-                    && (!time.isSupported(ChronoField.YEAR) || time.get(ChronoField.YEAR) > 1);
-        } catch (ValueException e) {
-            return false;
-        }
+        return (value instanceof String text ? TimeText.parseIfValid(text) : value) instanceof Temporal time
+                && (!time.isSupported(ChronoField.YEAR) || time.get(ChronoField.YEAR) > 1);
     }
 
     private boolean hasPlainElements() {

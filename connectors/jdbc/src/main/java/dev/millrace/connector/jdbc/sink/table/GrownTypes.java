@@ -5,8 +5,9 @@ import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
-import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.TypeNames;
+import dev.millrace.rows.connect.WiderTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.TimeText;
@@ -19,16 +20,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the type to which a column grows. It holds the column's values and a new one. */
+/** Chooses the type to which a column grows. It holds the column's values and a new one. {@link WiderTypes} compares the digits of numbers. */
 final class GrownTypes {
     private static final Set<Kind> NUMBERS =
             EnumSet.of(Kind.BOOLEAN, Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
-    private static final int FLOAT64_DIGITS = 15;
-    private static final int BOOLEAN_DIGITS = 3;
+    private static final Schema ANY_DECIMAL = TypeNames.builder("decimal").build();
 
     private final SqlTypes types;
 
@@ -42,21 +41,13 @@ final class GrownTypes {
             return !column.name().contains("'" + value.toString().replace("'", "''") + "'");
         }
         if (column.isTemporal()) {
-            return value instanceof String text && !Times.isInfinite(text) && !isTime(text);
+            return value instanceof String text && !Times.isInfinite(text) && TimeText.parseIfValid(text) == null;
         }
         BigDecimal number = decimal(value);
         if (number == null || (column.kind() != Kind.WHOLE_NUMBER && column.kind() != Kind.BOOLEAN)) {
             return false;
         }
         return number.toBigInteger().bitLength() > valueBits(column) || (number.signum() < 0 && column.isUnsigned());
-    }
-
-    private static boolean isTime(String text) {
-        try {
-            return TimeText.parse(text) != null;
-        } catch (ValueException e) {
-            return false;
-        }
     }
 
     /**
@@ -98,28 +89,21 @@ final class GrownTypes {
         return holds(column, wider) && (types.enforcesTypes() || wider.name().equalsIgnoreCase(column.name()));
     }
 
-    private Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
+    /** A column of decimals never becomes one of floats, and a decimal of any scale comes before text. */
+    private static Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
         boolean isWhole = column.kind() == Kind.WHOLE_NUMBER || column.kind() == Kind.BOOLEAN;
         if (value instanceof Double || value instanceof Float) {
-            return column.kind() == Kind.FLOAT32 || (isWhole && digits(column) <= FLOAT64_DIGITS)
-                    ? Schema.FLOAT64_SCHEMA
-                    : anyScale();
+            boolean fits = column.kind() == Kind.FLOAT32 || (isWhole && holdsNumbers(Schema.FLOAT64_SCHEMA, column));
+            return fits ? Schema.FLOAT64_SCHEMA : ANY_DECIMAL;
         }
         if (isWhole && !(value instanceof BigDecimal) && valueBits(column) < Long.SIZE) {
             return Schema.INT64_SCHEMA;
         }
-        if (ConnectTypes.logicalType(field) == LogicalType.VARIABLE_SCALE_DECIMAL || (!isWhole && column.size() == 0)) {
-            return anyScale();
-        }
-        int scale = Math.max(isWhole ? 0 : column.scale(), number.scale());
-        int digits = Math.max(digits(column), number.precision() - number.scale());
-        return Decimal.builder(scale)
-                .parameter("connect.decimal.precision", String.valueOf(digits + scale))
-                .build();
-    }
-
-    private static Schema anyScale() {
-        return ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
+        Schema wider = WiderTypes.of(
+                numbersOf(column),
+                ConnectTypes.decimal(number.precision(), number.scale()).build());
+        boolean hasFixedScale = ConnectTypes.logicalType(field) != LogicalType.VARIABLE_SCALE_DECIMAL;
+        return hasFixedScale && ConnectTypes.precision(wider) > 0 ? wider : ANY_DECIMAL;
     }
 
     private static @Nullable BigDecimal decimal(Object value) {
@@ -130,19 +114,20 @@ final class GrownTypes {
     boolean holds(ColumnType wide, ColumnType narrow) {
         Kind kind = narrow.kind();
         boolean isWhole = kind == Kind.WHOLE_NUMBER || kind == Kind.BOOLEAN;
+        boolean isAnyScale = kind == Kind.DECIMAL && narrow.scale() == ColumnType.ANY_SCALE;
         return switch (wide.kind()) {
             case WHOLE_NUMBER ->
                 isWhole && valueBits(wide) >= valueBits(narrow) && (!wide.isUnsigned() || narrow.isUnsigned());
             case DECIMAL ->
                 NUMBERS.contains(kind)
-                        && ((wide.size() == 0 && wide.scale() == ColumnType.ANY_SCALE)
-                                || ((isWhole || (kind == Kind.DECIMAL && wide.scale() >= narrow.scale()))
-                                        && digits(wide) >= digits(narrow)));
+                        && (wide.scale() == ColumnType.ANY_SCALE
+                                ? wide.size() == 0 || (isAnyScale && narrow.size() > 0 && wide.size() >= narrow.size())
+                                : holdsNumbers(numbersOf(wide), narrow));
             case FLOAT64 ->
                 wide.scale() == ColumnType.ANY_SCALE
-                        && (kind == Kind.FLOAT32
-                                || kind == Kind.FLOAT64
-                                || (isWhole && digits(narrow) <= FLOAT64_DIGITS));
+                        && NUMBERS.contains(kind)
+                        && kind != Kind.DECIMAL
+                        && holdsNumbers(numbersOf(wide), narrow);
             case TEXT, PADDED_TEXT ->
                 (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
@@ -178,14 +163,23 @@ final class GrownTypes {
                 .split("', ?'", -1));
     }
 
-    /** Returns the most digits before the decimal point. */
-    private int digits(ColumnType type) {
-        if (type.kind() == Kind.DECIMAL) {
-            return type.size() == 0 ? Integer.MAX_VALUE / 2 : type.size() - type.scale();
-        }
-        return type.kind() == Kind.BOOLEAN
-                ? BOOLEAN_DIGITS
-                : BigInteger.ONE.shiftLeft(valueBits(type)).toString().length();
+    /** Returns the schema that has the values of a column of numbers. That of whole numbers is a decimal, as they may have any size. */
+    private static Schema numbersOf(ColumnType column) {
+        return switch (column.kind()) {
+            case FLOAT32, FLOAT64 -> Schema.FLOAT64_SCHEMA;
+            case DECIMAL ->
+                column.scale() == ColumnType.ANY_SCALE
+                        ? ANY_DECIMAL
+                        : ConnectTypes.decimal(column.size(), column.scale()).build();
+            default ->
+                ConnectTypes.decimal(
+                                BigInteger.TWO.pow(valueBits(column)).toString().length(), 0)
+                        .build();
+        };
+    }
+
+    private static boolean holdsNumbers(Schema wide, ColumnType narrow) {
+        return WiderTypes.of(wide, numbersOf(narrow)).equals(wide);
     }
 
     /** Returns the bits of a whole number without its sign. */

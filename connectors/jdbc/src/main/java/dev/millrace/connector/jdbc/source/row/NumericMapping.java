@@ -3,10 +3,11 @@ package dev.millrace.connector.jdbc.source.row;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.infer.NumberTraits;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.function.Function;
-import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.SchemaBuilder;
 
 /** The values of {@code numeric.mapping}: the field types of decimal columns. */
@@ -20,9 +21,6 @@ public enum NumericMapping {
     EXACT;
 
     private static final int INT64_DIGITS = 18;
-
-    /** A double tells all decimals with this many digits apart. */
-    private static final int FLOAT64_DIGITS = 15;
 
     /** Returns whether the field of a column holds decimals of any scale. */
     boolean hasAnyScale(ColumnType column) {
@@ -40,7 +38,7 @@ public enum NumericMapping {
         boolean isDouble =
                 switch (this) {
                     case NONE, EXACT, PRECISION_ONLY -> false;
-                    case BEST_FIT, BEST_FIT_OR_STRING -> digits <= FLOAT64_DIGITS;
+                    case BEST_FIT, BEST_FIT_OR_STRING -> digits <= NumberTraits.FLOAT64_DIGITS;
                     case BEST_FIT_EAGER_DOUBLE -> column.scale() > 0;
                 };
         if (isDouble) {
@@ -49,18 +47,14 @@ public enum NumericMapping {
         if (this == BEST_FIT_OR_STRING) {
             return of(SchemaBuilder.string(), BigDecimal::toPlainString);
         }
-        SchemaBuilder decimal = Decimal.builder(column.scale());
-        if (column.size() > 0) {
-            decimal.parameter("connect.decimal.precision", String.valueOf(column.size())); // For Avro.
-        }
-        return of(decimal, value -> value.setScale(column.scale()));
+        return of(ConnectTypes.decimal(column.size(), column.scale()), value -> value.setScale(column.scale()));
     }
 
     private static Object toDouble(BigDecimal decimal) {
         double nearest = decimal.doubleValue();
         boolean isNormal = Double.isFinite(nearest) && Math.abs(nearest) >= Double.MIN_NORMAL;
         try {
-            boolean isEqual = (isNormal && decimal.precision() <= FLOAT64_DIGITS)
+            boolean isEqual = (isNormal && decimal.precision() <= NumberTraits.FLOAT64_DIGITS)
                     || Numbers.toDecimal(nearest).compareTo(decimal) == 0;
             return isEqual ? (Object) nearest : new Inexact(nearest, Loss.ROUNDING);
         } catch (ValueException e) {

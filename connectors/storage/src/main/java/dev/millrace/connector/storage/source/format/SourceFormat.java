@@ -63,9 +63,8 @@ public interface SourceFormat {
     RowCursor read(SourceFile file, @Nullable FilePosition position) throws IOException;
 
     /** Returns the rows from the beginning, as they were read with this state. Only their checksums are used. */
-    default @Nullable RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException {
-        return read(file, null);
-    }
+    @Nullable
+    RowCursor reread(SourceFile file, Map<String, Object> formatState) throws IOException;
 
     /** Returns a checksum of the file's beginning, which assigns it to a task; empty while that may change. */
     default OptionalLong beginning(SourceFile file) throws IOException {
