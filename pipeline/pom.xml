@@ -64,6 +64,37 @@
       <artifactId>millrace-sql-planner</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- They declare the types of the short form. -->
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-csv</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-datagen</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-elasticsearch</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-files</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.millrace</groupId>
+      <artifactId>millrace-connector-social</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -43,7 +43,7 @@ public final class Plugins implements Closeable {
     private static final int SERVICE_ERRORS_MAX = 100;
 
     /** The system property with the folders that need no setting: of the bundled and the installed plugins, separated by commas. */
-    private static final String BUNDLED = "millrace.plugin.path";
+    public static final String BUNDLED = "millrace.plugin.path";
 
     /** The system property with the folder whose archives are the class path. */
     private static final String LIBRARIES = "millrace.lib";
@@ -53,9 +53,12 @@ public final class Plugins implements Closeable {
     private final List<Path> drivers = new ArrayList<>();
     private final ClassLoader parent;
     private final KafkaRuntime kafkaRuntime;
-    private final List<PluginClassLoader> loaders = new ArrayList<>();
+    private final Map<PluginLocation, PluginClassLoader> loaders = new LinkedHashMap<>();
+    private final Ends ends = new Ends(this::serviceLoaders);
     private final Map<PluginType, Map<String, Plugin>> byClassName = new EnumMap<>(PluginType.class);
     private final Map<PluginType, Map<String, String>> classNameByAlias = new EnumMap<>(PluginType.class);
+
+    private boolean isSearched;
 
     private Plugins(List<String> pluginPath, ClassLoader parent, KafkaRuntime kafkaRuntime) {
         this.pluginPath = pluginPath;
@@ -76,46 +79,76 @@ public final class Plugins implements Closeable {
      *     service file
      */
     public static Plugins discover(List<String> pluginPath, String discovery, ClassLoader parent) {
+        return open(pluginPath, parent).search(discovery);
+    }
+
+    /** Only creates the class loaders, which is enough for {@link #ends}. All other questions need {@link #search}. */
+    public static Plugins open(List<String> pluginPath, ClassLoader parent) {
         String kafkaRuntime = System.getProperty(KafkaRuntime.FOLDER);
-        return discover(
+        return open(
                 Arrays.stream(System.getProperty(BUNDLED, "").split(","))
                         .filter(folder -> !folder.isEmpty())
                         .toList(),
                 pluginPath,
-                discovery,
                 parent,
                 KafkaRuntime.in(kafkaRuntime == null ? null : Path.of(kafkaRuntime), parent));
     }
 
-    static Plugins discover(
-            List<String> bundledPath,
-            List<String> pluginPath,
-            String discovery,
-            ClassLoader parent,
-            KafkaRuntime kafkaRuntime) {
+    static Plugins open(
+            List<String> bundledPath, List<String> pluginPath, ClassLoader parent, KafkaRuntime kafkaRuntime) {
         Plugins plugins = new Plugins(
                 Stream.concat(bundledPath.stream(), pluginPath.stream()).toList(), parent, kafkaRuntime);
-        String mode = discovery.toLowerCase(Locale.ROOT);
-        plugins.addServices(parent);
         plugins.bundled.addAll(PluginLocation.on(bundledPath));
         // Of two copies with one version the later wins: a user's copy may have further drivers.
         Set<Path> locations = new LinkedHashSet<>(plugins.bundled);
         locations.addAll(PluginLocation.on(pluginPath));
         for (Path path : PluginLocation.driversFirst(locations)) {
             try {
-                plugins.addLocation(PluginLocation.of(path), mode);
-            } catch (ConfigException e) {
-                throw e;
-            } catch (IOException | RuntimeException | LinkageError e) { // Third-party archives can cause any error.
-                LOG.warn("A plugin location cannot be used and is left out. path={} error={}", path, e.toString());
+                plugins.addLocation(PluginLocation.of(path));
+            } catch (IOException | RuntimeException e) {
+                leaveOut(path, e);
             }
         }
-        plugins.nameAliases();
-        plugins.addStandIns();
         return plugins;
     }
 
-    private void addLocation(PluginLocation location, String mode) throws IOException {
+    /** Finds the plugins, unless that is done, and returns them. See {@link #discover}. */
+    public synchronized Plugins search(String discovery) {
+        if (!isSearched) {
+            addServices(parent);
+            loaders.forEach((location, loader) -> {
+                try {
+                    search(location, loader, discovery.toLowerCase(Locale.ROOT));
+                } catch (ConfigException e) {
+                    throw e;
+                } catch (RuntimeException | LinkageError e) { // Third-party archives can cause any error.
+                    leaveOut(location.path(), e);
+                }
+            });
+            nameAliases();
+            addStandIns();
+            isSearched = true;
+        }
+        return this;
+    }
+
+    private static void leaveOut(Path location, Throwable cause) {
+        LOG.warn("A plugin location cannot be used and is left out. path={} error={}", location, cause.toString());
+    }
+
+    public Ends ends() {
+        return ends;
+    }
+
+    /** Bundled plugins come first, so that an installed one changes the meaning of no pipeline file. */
+    private List<ClassLoader> serviceLoaders() {
+        Stream<ClassLoader> isolated = loaders.values().stream()
+                .sorted(Comparator.comparing(loader -> !isBundled(loader.location())))
+                .map(PluginClassLoader::withOwnResources);
+        return Stream.concat(isolated, Stream.of(parent)).toList();
+    }
+
+    private void addLocation(PluginLocation location) throws IOException {
         if (location.path().endsWith(PluginFolders.DRIVERS)) {
             drivers.addAll(location.parts());
             return;
@@ -125,8 +158,10 @@ public final class Plugins implements Closeable {
         PluginLocation own = libraries != null && isBundled(location.path())
                 ? location.withoutCopiesOf(Path.of(libraries))
                 : location;
-        PluginClassLoader loader = new PluginClassLoader(location.path(), own.urls(), parent, kafkaRuntime);
-        loaders.add(loader);
+        loaders.put(location, new PluginClassLoader(location.path(), own.urls(), parent, kafkaRuntime));
+    }
+
+    private void search(PluginLocation location, PluginClassLoader loader, String mode) {
         Set<String> services = mode.equals("only_scan") ? Set.of() : addServices(loader);
         if (!mode.equals("service_load") && (services.isEmpty() || !location.declaresAllServices())) {
             addFound(location, loader, services, mode);
@@ -370,7 +405,7 @@ public final class Plugins implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (PluginClassLoader loader : loaders) {
+        for (PluginClassLoader loader : loaders.values()) {
             loader.close();
         }
         kafkaRuntime.close();

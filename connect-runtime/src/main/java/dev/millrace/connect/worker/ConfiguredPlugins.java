@@ -2,6 +2,7 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
@@ -13,6 +14,9 @@ import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.FormerSettings;
+import dev.millrace.rows.contract.end.ConnectorEnd;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +47,32 @@ public final class ConfiguredPlugins {
     public ConfiguredPlugins(WorkerConfig config, Plugins plugins) {
         this.config = config;
         this.plugins = plugins;
+    }
+
+    public Ends ends() {
+        return plugins.ends();
+    }
+
+    /** Returns the declaration of the source that runs for a config. */
+    public SourceEnd source(Map<String, String> connector) {
+        return ends().describing(withClassName(connector));
+    }
+
+    /** Returns the declaration of the source or sink that runs for a config. */
+    public ConnectorEnd end(Map<String, String> connector) {
+        return connector(connector).type() == PluginType.SINK
+                ? ends().sink(withClassName(connector))
+                : source(connector);
+    }
+
+    public boolean has(Map<String, String> connector, Trait trait) {
+        return end(connector).traits(connector).contains(trait);
+    }
+
+    private Map<String, String> withClassName(Map<String, String> connector) {
+        Map<String, String> named = new HashMap<>(connector);
+        named.put(ConnectorDefinition.CONNECTOR_CLASS, connector(connector).className());
+        return named;
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.contract.Table;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,12 +72,14 @@ public final class ConnectorCheck {
      */
     public static List<Problem> lint(
             WorkerConfig worker,
+            Plugins plugins,
             Map<String, Map<String, String>> connectors,
             Predicate<String> deep,
             Review review,
             Function<String, OffsetStorageReader> offsets) {
         List<Problem> found = new ArrayList<>();
-        withValidator(worker, validator -> found.addAll(problems(connectors, validator, deep, review, offsets)));
+        withValidator(
+                worker, plugins, validator -> found.addAll(problems(connectors, validator, deep, review, offsets)));
         found.removeIf(problem -> problem.blocks()
                 && hasReference(
                         connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
@@ -119,28 +120,12 @@ public final class ConnectorCheck {
 
     /** Returns the configs as a worker shows them: without the secrets that names and the plugins' definitions point to. */
     public static Map<String, Map<String, String>> masked(
-            WorkerConfig worker, Map<String, Map<String, String>> connectors) {
+            WorkerConfig worker, Plugins plugins, Map<String, Map<String, String>> connectors) {
         Map<String, Map<String, String>> masked = new LinkedHashMap<>(connectors);
-        withPlugins(worker, plugins -> {
-            try (Secrets secrets = new Secrets(worker, plugins)) {
-                masked.replaceAll((name, config) -> secrets.configs().masked(config));
-            }
-        });
-        return masked;
-    }
-
-    private static void withValidator(WorkerConfig worker, Consumer<ConfigValidator> check) {
-        withPlugins(worker, plugins -> withValidator(worker, plugins, check));
-    }
-
-    private static void withPlugins(WorkerConfig worker, Consumer<Plugins> use) {
-        try (Plugins plugins = ConnectWorker.discoverPlugins(worker)) {
-            use.accept(plugins);
-        } catch (ConfigException e) {
-            throw RequestRefusedException.badRequest(e.getMessage());
-        } catch (IOException e) {
-            throw new ConnectException("Plugins can't be closed: " + e.getMessage(), e);
+        try (Secrets secrets = new Secrets(worker, plugins)) {
+            masked.replaceAll((name, config) -> secrets.configs().masked(config));
         }
+        return masked;
     }
 
     private static void withValidator(WorkerConfig worker, Plugins plugins, Consumer<ConfigValidator> check) {

@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class MirrorRelease implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorRelease.class);
-    private static final String URL = "connection.url";
     private static final Pattern SERVERS = Pattern.compile("[^/]*//([^/]*)(.*)");
 
     private final ConnectWorker worker;
@@ -100,14 +99,15 @@ public final class MirrorRelease implements AutoCloseable {
         if (next == null || !Mirror.isEnabled(next)) {
             return true;
         }
-        return !Objects.equals(config.get(URL), next.get(URL))
-                && Collections.disjoint(databases(url(config)), databases(url(next)));
+        String url = worker.worker().plugins().ends().source(config).urlSetting();
+        return !Objects.equals(config.get(url), next.get(url))
+                && Collections.disjoint(databases(resolved(config, url)), databases(resolved(next, url)));
     }
 
-    private String url(Map<String, String> config) {
-        String raw = config.getOrDefault(URL, "");
+    private String resolved(Map<String, String> config, String setting) {
+        String raw = config.getOrDefault(setting, "");
         try {
-            return worker.worker().secrets().resolve(Map.of(URL, raw)).getOrDefault(URL, raw);
+            return worker.worker().secrets().resolve(Map.of(setting, raw)).getOrDefault(setting, raw);
         } catch (KafkaException e) {
             return raw; // A reference that has lost its value must not prevent its own replacement.
         }

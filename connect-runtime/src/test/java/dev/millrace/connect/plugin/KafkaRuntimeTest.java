@@ -40,12 +40,12 @@ class KafkaRuntimeTest {
     }
 
     private Plugins discover() {
-        return Plugins.discover(
-                List.of(),
-                List.of(folder.resolve("plugins").toString()),
-                "hybrid_warn",
-                getClass().getClassLoader(),
-                KafkaRuntime.in(folder.resolve("runtime"), getClass().getClassLoader()));
+        return Plugins.open(
+                        List.of(),
+                        List.of(folder.resolve("plugins").toString()),
+                        getClass().getClassLoader(),
+                        KafkaRuntime.in(folder.resolve("runtime"), getClass().getClassLoader()))
+                .search("hybrid_warn");
     }
 
     private static String made(Plugins plugins) {

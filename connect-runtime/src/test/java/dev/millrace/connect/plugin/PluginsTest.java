@@ -108,12 +108,12 @@ class PluginsTest {
                     .write(folder.resolve("example/example.jar"));
         }
         ClassLoader parent = getClass().getClassLoader();
-        try (Plugins plugins = Plugins.discover(
-                List.of(bundled.toString()),
-                List.of(pluginPath.toString()),
-                "service_load",
-                parent,
-                KafkaRuntime.in(null, parent))) {
+        try (Plugins plugins = Plugins.open(
+                        List.of(bundled.toString()),
+                        List.of(pluginPath.toString()),
+                        parent,
+                        KafkaRuntime.in(null, parent))
+                .search("service_load")) {
             assertThat(plugins.findAny("bundled.TextConverter").location()).startsWith(bundled.toString());
             assertThat(plugins.findAny("TextConverter").className()).isEqualTo("added.TextConverter");
         }

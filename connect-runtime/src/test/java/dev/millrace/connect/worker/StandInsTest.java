@@ -148,7 +148,8 @@ class StandInsTest {
                 "transforms.drop.blacklist", "card"));
         assertThat(validate(own).warnings()).containsOnlyKeys("connector.class");
         worker.put("plugin.path", own.toString());
-        try (var run = new DryRun(WorkerConfig.of(worker))) {
+        try (Plugins plugins = ConnectWorker.discoverPlugins(WorkerConfig.of(worker));
+                var run = new DryRun(WorkerConfig.of(worker), plugins)) {
             var order = new SourceRecord(null, null, "t", null, Map.of("id", 1, "card", "4711"));
 
             assertThat(run.transform(config, order).get(1).get("value")).hasToString("{\"id\":1}");

@@ -14,6 +14,7 @@ final class BuiltCheckout implements BeforeEachCallback, AfterEachCallback {
     private static final List<String> PLUGIN_MODULES = List.of(
             "connectors/csv",
             "connectors/datagen",
+            "connectors/elasticsearch",
             "connectors/files",
             "connectors/jdbc",
             "connectors/social",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.PipelineRun;
 import dev.millrace.cli.run.RunOptions;
 import dev.millrace.connect.worker.RequestRefusedException;
@@ -108,7 +109,7 @@ class TrendingPipelineIT {
                 Map.of("elasticsearch", "http://127.0.0.1:1"),
                 Map.of("data.dir", folder.toString()));
 
-        Plan plan = Planner.plan(reader.read(EXAMPLE.resolve("pipeline.yaml")));
+        Plan plan = Planner.plan(reader.read(EXAMPLE.resolve("pipeline.yaml")), LocalPlugins.ends(List.of()));
 
         assertThat(plan.configs())
                 .containsOnlyKeys(

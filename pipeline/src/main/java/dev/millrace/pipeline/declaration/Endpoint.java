@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys that the sources and sinks of the short form share, as the user typed them. */
 public record Endpoint(
-        Place place,
+        Entry entry,
         List<String> paths,
         @Nullable String url,
         @Nullable String type,
@@ -14,8 +14,21 @@ public record Endpoint(
         Map<String, String> select,
         Map<String, String> config) {
 
+    public Place place() {
+        return entry.place();
+    }
+
+    /** Returns the keys with a value. An empty variable leaves none. */
+    public List<String> typedKeys() {
+        return entry.keys().stream()
+                .filter(key -> entry.get(key).node().isContainerNode()
+                        || entry.get(key).word() != null)
+                .sorted()
+                .toList();
+    }
+
     public String name() {
-        return place.name();
+        return entry.name();
     }
 
     /** Returns whether a layout, whose settings are in {@link #config}, takes the place of detection. */
@@ -25,6 +38,6 @@ public record Endpoint(
 
     /** Returns the place of one of its keys. */
     public Place at(String key) {
-        return place.child(key);
+        return place().child(key);
     }
 }

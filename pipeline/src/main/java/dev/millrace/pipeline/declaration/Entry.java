@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A value in a pipeline file with its place. Its accessors throw a {@link PipelineException} for a value of another kind. */
-record Entry(Place place, JsonNode node) {
+public record Entry(Place place, JsonNode node) {
 
-    Entry get(String key) {
+    public Entry get(String key) {
         return new Entry(place.child(key), node.path(key));
     }
 
@@ -33,8 +33,7 @@ record Entry(Place place, JsonNode node) {
     }
 
     /** Returns the text without blanks around it; null if none is left, as with an empty variable. */
-    @Nullable
-    String word() {
+    public @Nullable String word() {
         String text = text();
         return text == null || text.isBlank() ? null : text.strip();
     }
@@ -47,8 +46,7 @@ record Entry(Place place, JsonNode node) {
         return text;
     }
 
-    @Nullable
-    Boolean flag() {
+    public @Nullable Boolean flag() {
         String word = word();
         if (word != null && !word.equalsIgnoreCase("true") && !word.equalsIgnoreCase("false")) {
             throw place.error("'" + word + "' is neither true nor false");
@@ -101,7 +99,7 @@ record Entry(Place place, JsonNode node) {
     }
 
     /** Returns the names in a list, or in a single value with commas, which a variable can hold. */
-    List<String> names() {
+    public List<String> names() {
         if (node.isArray() && node.isEmpty()) {
             throw place.error("the list is empty: add a name, or remove the key");
         }
@@ -114,6 +112,11 @@ record Entry(Place place, JsonNode node) {
             throw place.error("is " + kind() + ": write a map without dashes, such as " + example);
         }
         return node.propertyStream().map(field -> get(field.getKey())).toList();
+    }
+
+    /** Returns the keys of a map. */
+    List<String> keys() {
+        return node.propertyStream().map(Map.Entry::getKey).toList();
     }
 
     /** Returns a flat map of settings. */
@@ -131,12 +134,17 @@ record Entry(Place place, JsonNode node) {
 
     /** Returns this map, if it has only known keys. */
     Entry with(PipelineKeys keys) {
+        return with(keys, List.of());
+    }
+
+    /** @param further the keys that the map may have besides */
+    Entry with(PipelineKeys keys, List<String> further) {
         if (!isAbsent() && !node.isObject()) {
             throw place.error("is " + kind() + ": " + keys.remedyForValue(name()));
         }
         node.fieldNames().forEachRemaining(key -> {
-            if (!keys.names().contains(key)) {
-                throw keys.unknown(place, key);
+            if (!keys.names().contains(key) && !further.contains(key)) {
+                throw keys.unknown(place, key, further);
             }
         });
         return this;

@@ -2,6 +2,9 @@ package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plugin.Ends;
+import dev.millrace.rows.contract.end.ConnectorEnd;
+import dev.millrace.rows.contract.end.SourceEnd;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,16 +63,30 @@ public record Pipeline(
     /**
      * The sections {@code sources:} and {@code sinks:}.
      *
+     * @param entries those of both sections, also the ones that a condition switches off
      * @param registryUrl the pipeline's schema registry; null for the worker's
      * @param connectorPrefix begins the names of their connectors; null for the pipeline's name and a dash
      */
     public record ShortForm(
             List<Source> sources,
             List<Sink> sinks,
+            List<Entry> entries,
             @Nullable String registryUrl,
             @Nullable String connectorPrefix) {
 
-        public static final ShortForm NONE = new ShortForm(List.of(), List.of(), null, null);
+        public static final ShortForm NONE = new ShortForm(List.of(), List.of(), List.of(), null, null);
+
+        /** Refuses a key that neither the pipeline nor a plugin knows. Plugins are not at hand while the file is read. */
+        public void requireKnownKeys(Ends ends) {
+            for (Entry entry : entries) {
+                boolean isSource = entry.place().path().get(0).equals("sources");
+                List<String> ofPlugins = ends.all(ConnectorEnd.class)
+                        .filter(end -> (end instanceof SourceEnd) == isSource)
+                        .flatMap(end -> end.keys().values().stream().sorted())
+                        .toList();
+                entry.with(isSource ? PipelineKeys.SOURCE : PipelineKeys.SINK, ofPlugins);
+            }
+        }
 
         public boolean isEmpty() {
             return sources.isEmpty() && sinks.isEmpty();

@@ -45,15 +45,15 @@ enum PipelineKeys {
     }
 
     /** Returns the exception for a key that the map at a place can't have. */
-    PipelineException unknown(Place map, String key) {
+    PipelineException unknown(Place map, String key, List<String> further) {
         // Without a blank after its colon, a key runs into its value, which may hold a password.
         String word = key.split(":", 2)[0];
         return new PipelineException(map.child(key).at() + ": unknown key '"
                 + String.join(".", map.child(word).path()) + "'"
-                + (word.equals(key) ? remedy(map, key) : ": put a blank after its colon"));
+                + (word.equals(key) ? remedy(map, key, further) : ": put a blank after its colon"));
     }
 
-    private String remedy(Place map, String key) {
+    private String remedy(Place map, String key, List<String> further) {
         if (map.path().size() == 2 && FILE.names().contains(map.name())) {
             return ": if " + map.name() + ": begins a section, remove the blanks before it";
         }
@@ -61,7 +61,9 @@ enum PipelineKeys {
         if (isEndpoint && (this == SOURCE ? SINK : SOURCE).names().contains(key) && !key.startsWith("table")) {
             return ": move it to a " + (this == SOURCE ? SINK : SOURCE).noun();
         }
-        String nearest = Hints.didYouMean(key, names());
+        List<String> known =
+                Stream.concat(names().stream(), further.stream()).distinct().toList();
+        String nearest = Hints.didYouMean(key, known);
         if (nearest.isEmpty()
                 && this == FILE
                 && Stream.of(SOURCE, SINK, JOB).anyMatch(keys -> keys.names().contains(key))) {
@@ -73,7 +75,7 @@ enum PipelineKeys {
         if (nearest.isEmpty() && key.contains(".") && names().contains("config")) {
             return ": put it under config:";
         }
-        return nearest + "; known here: " + String.join(", ", names());
+        return nearest + "; known here: " + String.join(", ", known);
     }
 
     private String noun() {

@@ -44,7 +44,10 @@ final class Sections {
         Map<String, Map<String, String>> connectors = connectors(format, registryUrl);
         int parallelism = Objects.requireNonNullElse(root.get("parallelism").positive(Pipeline.Parallelism.MAX), 1L)
                 .intValue();
-        var shortForm = new Pipeline.ShortForm(sources(), sinks(), registryUrl, connectorPrefix());
+        List<Entry> sources = parts("sources", "{orders: {path: orders.csv}}");
+        List<Entry> sinks = parts("sinks", "{report: {path: report.csv}}");
+        List<Entry> both = Stream.concat(sources.stream(), sinks.stream()).toList();
+        var shortForm = new Pipeline.ShortForm(sources(sources), sinks(sinks), both, registryUrl, connectorPrefix());
         var pipeline = new Pipeline(
                 name,
                 directory,
@@ -124,20 +127,18 @@ final class Sections {
         return connectors;
     }
 
-    private List<Source> sources() {
+    private List<Source> sources(List<Entry> entries) {
         List<Source> sources = new ArrayList<>();
-        for (Entry source : parts("sources", "{orders: {path: orders.csv}}")) {
-            if (runs(source.with(PipelineKeys.SOURCE))) {
+        for (Entry source : entries) {
+            if (runs(source.with(PipelineKeys.SOURCE, source.keys()))) {
                 String topic = source.get("topic").word();
                 if (topic != null) {
                     TopicNames.require(topic, source.get("topic").place().at() + ": topic: '" + topic + "'");
                 }
                 sources.add(new Source(
                         endpoint(source),
-                        topic,
-                        source.get("tables").names(),
                         source.get("key").names(),
-                        source.get("follow").flag(),
+                        Boolean.TRUE.equals(source.get("follow").flag()),
                         source.get("cursor").word(),
                         Boolean.TRUE.equals(source.get("mirror").flag()),
                         source.get("every").word()));
@@ -146,9 +147,9 @@ final class Sections {
         return List.copyOf(sources);
     }
 
-    private List<Sink> sinks() {
-        return parts("sinks", "{report: {path: report.csv}}").stream()
-                .filter(sink -> runs(sink.with(PipelineKeys.SINK)))
+    private List<Sink> sinks(List<Entry> entries) {
+        return entries.stream()
+                .filter(sink -> runs(sink.with(PipelineKeys.SINK, sink.keys())))
                 .map(sink -> new Sink(
                         endpoint(sink),
                         sink.get("from").names(),
@@ -174,7 +175,7 @@ final class Sections {
         Entry config = part.get("config");
         Entry layout = (config.get(LAYOUT).isAbsent() ? part : config).get(LAYOUT);
         return new Endpoint(
-                part.place(),
+                part,
                 part.get("path").texts(),
                 part.get("url").word(),
                 part.get("type").word(),

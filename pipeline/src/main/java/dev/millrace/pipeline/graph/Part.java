@@ -3,7 +3,6 @@ package dev.millrace.pipeline.graph;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,21 +43,6 @@ public record Part(
     /** Returns whether a connector's config has topics to read. */
     public static boolean isSink(Map<String, String> config) {
         return config.containsKey(ConnectorDefinition.TOPICS) || config.containsKey(ConnectorDefinition.TOPICS_REGEX);
-    }
-
-    /** Returns whether a source moves or deletes the files that it has read. */
-    public static boolean removesFiles(Map<String, String> config) {
-        String cleanup = config.getOrDefault("cleanup.policy", "").strip();
-        return cleanup.isEmpty()
-                ? !config.getOrDefault("finished.path", "").isBlank()
-                : !cleanup.equalsIgnoreCase("none");
-    }
-
-    /** Returns whether a sink writes each topic into one file, which replaces an earlier one. */
-    public static boolean writesWholeFiles(Map<String, String> config) {
-        return Boolean.parseBoolean(config.get("file.replace"))
-                && Stream.of("table.topics", "file.max.bytes", "file.max.records", "flush.size")
-                        .noneMatch(config::containsKey);
     }
 
     public static Part ofJob(String connector, String name, String group, @Nullable JobTopics topics) {

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan;
 
 import dev.millrace.connect.json.ExactJsonConverter;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.graph.ShortFormWords;
@@ -8,12 +9,13 @@ import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.JobRecords;
 import dev.millrace.pipeline.plan.shortform.QuerySource;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.SqlTypes;
 import dev.millrace.pipeline.sql.StoredQuery;
+import dev.millrace.rows.contract.end.SourceEnd.Use;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
@@ -37,10 +39,10 @@ final class InputTables {
     private final Collection<PlannedJob> javaJobs;
     private final Map<Place, List<DescribedTopic>> described = new HashMap<>();
 
-    InputTables(Pipeline pipeline, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
+    InputTables(Pipeline pipeline, Ends ends, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
         this.pipeline = pipeline;
         this.descriptions = descriptions;
-        this.sources = ShortForm.sourcesOf(pipeline);
+        this.sources = ShortForm.sourcesOf(pipeline, ends);
         this.javaJobs = javaJobs;
     }
 
@@ -77,8 +79,9 @@ final class InputTables {
     private List<DescribedTopic> describe(QuerySource source) {
         return described.computeIfAbsent(source.place(), place -> {
             try {
-                List<DescribedTopic> topics = descriptions.of(new Descriptions.Request(source.toDescribe(), null));
-                return topics.isEmpty() && source.readsFiles() ? ofHeaders(source) : topics;
+                List<DescribedTopic> topics =
+                        descriptions.of(new Descriptions.Request(source.configFor(Use.DESCRIBE), null));
+                return topics.isEmpty() ? ofHeaders(source) : topics;
             } catch (KafkaException e) {
                 String origin = place.path().get(0).equals("sources") ? place.toString() : null;
                 var words = new ShortFormWords(source.config().getOrDefault("name", ""), origin, Map.of());
@@ -90,11 +93,11 @@ final class InputTables {
 
     /** A followed file shows its columns only with its first row, unless it counts as complete. */
     private List<DescribedTopic> ofHeaders(QuerySource source) {
-        Map<String, String> config = new HashMap<>(source.toDescribe());
+        Map<String, String> config = source.configFor(Use.DESCRIBE_EMPTY);
         try {
-            return "true".equals(config.put("follow", "false"))
-                    ? descriptions.of(new Descriptions.Request(config, null))
-                    : List.of();
+            return config.equals(source.configFor(Use.DESCRIBE))
+                    ? List.of()
+                    : descriptions.of(new Descriptions.Request(config, null));
         } catch (KafkaException noFileYet) {
             return List.of();
         }
@@ -154,7 +157,8 @@ final class InputTables {
     /** A guess from today's files may be too narrow for the records in the topic, and would change the plan with each edit. */
     private static Column widest(Column column, QuerySource source, List<Column> known) {
         boolean isUntyped = column.mark() == Column.Mark.UNTYPED;
-        if (!source.guessesType(column.name()) || (source.selected().contains(column.name()) && !isUntyped)) {
+        if (!source.end().guessesType(source.config(), column.name())
+                || (source.selected().contains(column.name()) && !isUntyped)) {
             return isUntyped ? column.with(null) : column;
         }
         return Column.named(column.name(), known)

@@ -4,14 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.StartAfter;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Decides which parts wait for which, so that results don't depend on the speed of the sources. Tables are complete before their streams are
@@ -28,11 +28,9 @@ import java.util.regex.Pattern;
  * all results. The workers keep this order, by settings of the connectors.
  */
 final class Order {
-    /** These sources tell when they have read all that is there, also if more keeps coming. */
-    private static final Pattern CATCHES_UP =
-            Pattern.compile("dev\\.millrace\\.connector\\.(csv|files|jdbc|elasticsearch)\\..*");
 
     private final Input input;
+    private final Ends ends;
     private final Map<String, Part> sources = new TreeMap<>();
     private final Map<String, JobTopics> jobs = new TreeMap<>();
 
@@ -41,8 +39,9 @@ final class Order {
 
     private final Map<String, Map<String, String>> settings = new HashMap<>();
 
-    private Order(List<Part> parts, Input input) {
+    private Order(List<Part> parts, Input input, Ends ends) {
         this.input = input;
+        this.ends = ends;
         for (Part part : parts) {
             JobTopics topics = part.topics();
             if (topics != null) {
@@ -59,8 +58,8 @@ final class Order {
      *
      * @param delaying the jobs whose offsets don't show all their work: they hold results back, or pass a table to an added operator
      */
-    static Map<String, Map<String, String>> of(List<Part> parts, Set<String> delaying, Input input) {
-        var order = new Order(parts, input);
+    static Map<String, Map<String, String>> of(List<Part> parts, Set<String> delaying, Input input, Ends ends) {
+        var order = new Order(parts, input, ends);
         order.startTablesFirst();
         order.followInputs(delaying);
         return order.settings;
@@ -91,7 +90,7 @@ final class Order {
         Set<String> found = new TreeSet<>();
         sources.forEach((name, source) -> {
             Set<String> topics = PlannedTopics.of(source.config(), Set.of(), Set.of());
-            List<Topics> families = ShortForm.topicsOf(source.config());
+            List<Topics> families = ShortForm.topicsOf(source.config(), ends);
             if ((topics.isEmpty() && families.isEmpty() && !tables.isEmpty())
                     || topics.stream()
                             .anyMatch(topic ->
@@ -164,9 +163,9 @@ final class Order {
         Part source = sources.get(name);
         return input != Input.CONTINUOUS
                 || (source != null
-                        && CATCHES_UP
-                                .matcher(source.config().getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, ""))
-                                .matches());
+                        && ends.describing(source.config())
+                                .traits(source.config())
+                                .contains(Trait.STORED));
     }
 
     private void set(String connector, String setting, String value) {

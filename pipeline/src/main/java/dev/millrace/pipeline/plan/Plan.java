@@ -3,6 +3,7 @@ package dev.millrace.pipeline.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
@@ -29,13 +30,18 @@ import org.jspecify.annotations.Nullable;
  * @param connectors the connectors and jobs, with the settings of their {@link Order}
  */
 public record Plan(
-        Declaration declaration, Map<String, PlannedJob> jobs, Input input, List<DeclaredConnector> connectors) {
+        Declaration declaration,
+        Ends ends,
+        Map<String, PlannedJob> jobs,
+        Input input,
+        List<DeclaredConnector> connectors) {
 
-    Plan(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
-        this(declaration, jobs, input, ordered(declaration, jobs, input));
+    Plan(Declaration declaration, Ends ends, Map<String, PlannedJob> jobs, Input input) {
+        this(declaration, ends, jobs, input, ordered(declaration, ends, jobs, input));
     }
 
-    private static List<DeclaredConnector> ordered(Declaration declaration, Map<String, PlannedJob> jobs, Input input) {
+    private static List<DeclaredConnector> ordered(
+            Declaration declaration, Ends ends, Map<String, PlannedJob> jobs, Input input) {
         Pipeline pipeline = declaration.pipeline();
         if (pipeline == null || jobs.isEmpty()) {
             return declaration.connectors();
@@ -46,7 +52,7 @@ public record Plan(
                 .map(job -> job.config().connector())
                 .collect(Collectors.toSet());
         Map<String, Map<String, String>> order =
-                Order.of(graph(declaration, jobs).parts(), delaying, input);
+                Order.of(graph(declaration, jobs).parts(), delaying, input, ends);
         return Stream.concat(
                         declaration.connectors().stream(),
                         jobs.values().stream().map(job -> job.connector(pipeline)))
@@ -99,7 +105,7 @@ public record Plan(
     public Plan forRun(Input known, boolean untilDone) {
         Map<String, PlannedJob> tuned = new LinkedHashMap<>(jobs);
         tuned.replaceAll((name, job) -> job.forRun(untilDone));
-        return new Plan(declaration, tuned, known);
+        return new Plan(declaration, ends, tuned, known);
     }
 
     /** Returns the request that deploys this plan. */
@@ -122,7 +128,7 @@ public record Plan(
         List<ApplyRequest.Topic> topics = new ArrayList<>(Pipeline.Topic.named(declaration.topics()));
         Pipeline pipeline = declaration.pipeline();
         if (pipeline != null) {
-            Claims.dividedPrefixes(pipeline)
+            Claims.dividedPrefixes(pipeline, ends)
                     .forEach(prefix -> topics.add(new ApplyRequest.Topic(
                             prefix, pipeline.parallelism().count(), null, Map.of())));
         }
@@ -132,7 +138,8 @@ public record Plan(
     /** Returns the topics that no other pipeline may write, by the name of their writer. */
     private Map<String, List<String>> claims() {
         Pipeline pipeline = declaration.pipeline();
-        Map<String, List<String>> claims = new HashMap<>(pipeline == null ? Map.of() : Claims.ofSources(pipeline));
+        Map<String, List<String>> claims =
+                new HashMap<>(pipeline == null ? Map.of() : Claims.ofSources(pipeline, ends));
         jobs.values()
                 .forEach(job -> claims.put(
                         job.config().connector(),

@@ -1,12 +1,12 @@
 package dev.millrace.pipeline.plan;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.JobCode;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.ZeroDates;
 import dev.millrace.pipeline.sql.Descriptions;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ public final class Planner {
      *
      * @throws PipelineException with the place of the first mistake
      */
-    public static Plan plan(Declaration declaration) {
-        return plan(declaration, job -> true, Descriptions.NONE);
+    public static Plan plan(Declaration declaration, Ends ends) {
+        return plan(declaration, ends, job -> true, Descriptions.NONE);
     }
 
     /**
@@ -34,27 +34,27 @@ public final class Planner {
      *
      * @throws PipelineException with the place of the first mistake
      */
-    public static Plan plan(Declaration declaration, Predicate<String> wanted, Descriptions descriptions) {
+    public static Plan plan(Declaration declaration, Ends ends, Predicate<String> wanted, Descriptions descriptions) {
         Pipeline typed = declaration.pipeline();
         if (typed == null) {
-            return new Plan(declaration, Map.of(), Input.CONTINUOUS);
+            return new Plan(declaration, ends, Map.of(), Input.CONTINUOUS);
         }
         boolean needsAll =
                 !typed.shortForm().isEmpty() || declaration.queries().stream().anyMatch(wanted);
-        Map<String, PlannedJob> jobs = jobs(typed, needsAll ? job -> true : wanted, descriptions);
+        Map<String, PlannedJob> jobs = jobs(typed, ends, needsAll ? job -> true : wanted, descriptions);
         Map<String, JobTopics> topics = new LinkedHashMap<>();
         jobs.forEach((name, job) -> topics.put(name, job.inspection().topics()));
-        Pipeline pipeline = ZeroDates.complete(typed, ShortForm.expand(typed, topics));
+        Pipeline pipeline = ShortForm.expand(typed, ends, topics);
         jobs.keySet().removeIf(wanted.negate());
         jobs.replaceAll((name, job) -> job.in(pipeline));
-        var plan = new Plan(Declaration.of(pipeline), jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);
+        var plan = new Plan(Declaration.of(pipeline), ends, jobs, pipeline.finite() ? Input.FINITE : Input.CONTINUOUS);
         StartAfterCheck.require(plan.graph(), plan.declaration().connectors());
         return plan;
     }
 
     /** Returns the jobs in the order of the file. Those in Java are planned first, since queries may read their results. */
     private static Map<String, PlannedJob> jobs(
-            Pipeline pipeline, Predicate<String> wanted, Descriptions descriptions) {
+            Pipeline pipeline, Ends ends, Predicate<String> wanted, Descriptions descriptions) {
         Map<String, PlannedJob> inJava = new LinkedHashMap<>();
         pipeline.jobs().forEach((name, job) -> {
             if (job.sql() == null && wanted.test(name)) {
@@ -65,7 +65,7 @@ public final class Planner {
         if (names.size() == inJava.size()) {
             return inJava;
         }
-        var queries = new SqlPlans(pipeline, new InputTables(pipeline, inJava.values(), descriptions));
+        var queries = new SqlPlans(pipeline, new InputTables(pipeline, ends, inJava.values(), descriptions));
         Map<String, PlannedJob> jobs = new LinkedHashMap<>();
         for (String name : names) {
             PlannedJob job = inJava.get(name);

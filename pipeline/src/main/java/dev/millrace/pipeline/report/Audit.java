@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.report;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.end.End;
@@ -11,7 +12,7 @@ import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,13 +51,13 @@ public record Audit(Progress progress) {
     }
 
     /** Checks a pipeline that still runs. A source that does not tell its topics may yet write any with its prefix. */
-    public List<Finding> missingTopics(Set<String> existing) {
+    public List<Finding> missingTopics(Set<String> existing, Ends ends) {
         return missingTopics(
                 existing,
                 progress.graph().of(Account.Kind.SOURCE).stream()
                         .filter(source -> progress.connector(source.connector()).stream()
                                 .allMatch(local -> local.declaredTopics().isEmpty()))
-                        .flatMap(source -> ShortForm.topicsOf(source.config()).stream())
+                        .flatMap(source -> ShortForm.topicsOf(source.config(), ends).stream())
                         .filter(topics -> !topics.isOne())
                         .toList());
     }

@@ -9,20 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
 /** Counts failed records by reading the dead letter topics, so the numbers include earlier runs and other processes. */
 public record DeadLetters(BoundedReader reader) {
 
-    /** Headers with the reason of a failure: our sources', and Kafka Connect's (KIP-298). */
-    private static final List<String> REASON_HEADERS = List.of(
-            "csv.reason",
-            "json.reason",
-            "parquet.reason",
-            "social.reason",
-            "__connect.errors.exception.message",
-            "__streams.errors.message");
+    /** The headers with the reason of a failure: of malformed input, of Kafka Connect (KIP-298), and of jobs. The last one counts. */
+    private static final Pattern REASON =
+            Pattern.compile("\\w+\\.reason|__connect\\.errors\\.exception\\.message|__streams\\.errors\\.message");
 
     /**
      * The failed records of a topic.
@@ -44,9 +41,11 @@ public record DeadLetters(BoundedReader reader) {
             records.incrementAndGet();
             ShortFormWords words = graph.words(
                     header(letter, "__connect.errors.connector.name").orElse(""));
-            REASON_HEADERS.stream()
+            Stream.of(letter.headers().toArray())
+                    .map(Header::key)
+                    .filter(REASON.asMatchPredicate())
                     .flatMap(name -> header(letter, name).stream())
-                    .findFirst()
+                    .reduce((earlier, later) -> later)
                     .ifPresent(reason -> reasons.merge(words.ofAnyRow(reason), 1L, Long::sum));
         });
         return new Count(topic, records.get(), reasons);

@@ -1,8 +1,8 @@
 package dev.millrace.pipeline.report;
 
 import dev.millrace.pipeline.graph.Subscriber;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.rows.NearestName;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -29,9 +29,9 @@ import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.job.JobInspection;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.PlannedJob;
-import dev.millrace.pipeline.plan.shortform.Claims;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.streams.evolution.TopicRole;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +143,7 @@ public final class PipelineRights {
     private void addSource(Part source) {
         String part = source.toString();
         Map<String, String> config = source.config();
-        List<Topics> topics = Claims.topicsOf(config);
+        List<Topics> topics = ShortForm.topicsOf(config, plan.ends());
         if (topics.isEmpty()) {
             rights.note(part + " chooses its topics while it runs: also grant create,write on them");
         }

@@ -1,20 +1,20 @@
 package dev.millrace.pipeline.show;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.rows.contract.end.SqlAccess;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -23,18 +23,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the query of a view, on a new connection each time. A failure is a {@link PipelineException}. Any thread.
  *
- * @param drivers the loader of the JDBC drivers; an embedded database admits only the driver that has opened it
+ * @param users the loaders of the connectors with this database
  */
-public record ViewQuery(Pipeline.View view, ClassLoader drivers) {
+public record ViewQuery(Pipeline.View view, Ends ends, List<ClassLoader> users) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewQuery.class);
     private static final int TABLES_MAX = 10;
-
-    /** The sink stores its offsets in this table. */
-    private static final String OFFSETS_TABLE = "millrace_sink_offsets";
-
-    /** The standard's, H2's for an empty database, PostgreSQL's. */
-    private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42S04", "42P01");
 
     /** H2's state for a table that exists in another letter case. */
     private static final String OTHER_CASE = "42S03";
@@ -97,19 +91,11 @@ public record ViewQuery(Pipeline.View view, ClassLoader drivers) {
         try (Connection connection = connect()) {
             return Optional.of(reader.read(connection));
         } catch (SQLException e) {
-            if (isMissingTable(e)) {
+            if (sql().isMissingTable(view.url(), e)) {
                 return Optional.empty();
             }
             throw failure(e);
         }
-    }
-
-    private static boolean isMissingTable(SQLException error) {
-        String state = error.getSQLState();
-        // SQLite's driver has no states.
-        return state == null
-                ? String.valueOf(error.getMessage()).contains("(no such table: ")
-                : NO_SUCH_TABLE.contains(state);
     }
 
     /** Explains a missing table. Its name may be misspelt, or its topic may have had no record. */
@@ -124,7 +110,7 @@ public record ViewQuery(Pipeline.View view, ClassLoader drivers) {
             while (tables.next()) {
                 names.add(tables.getString("TABLE_NAME"));
             }
-            names.removeIf(name -> name.equalsIgnoreCase(OFFSETS_TABLE));
+            names.removeIf(sql()::isInternal);
             return names.isEmpty()
                     ? "no table was made"
                     : "a table of the query does not exist; the database has "
@@ -132,19 +118,6 @@ public record ViewQuery(Pipeline.View view, ClassLoader drivers) {
                             + (names.size() > TABLES_MAX ? " and more" : "");
         } catch (SQLException e) {
             throw failure(e);
-        }
-    }
-
-    public boolean hasDriver() {
-        try {
-            for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
-                if (driver.acceptsURL(view.url())) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (SQLException e) {
-            return true; // The driver refuses the URL, which the query reports.
         }
     }
 
@@ -161,21 +134,21 @@ public record ViewQuery(Pipeline.View view, ClassLoader drivers) {
     }
 
     private Connection connect() throws SQLException {
-        var properties = new Properties();
+        Map<String, String> login = new HashMap<>();
         if (view.user() != null) {
-            properties.setProperty("user", view.user());
+            login.put("user", view.user());
         }
         if (view.password() != null) {
-            properties.setProperty("password", view.password());
+            login.put("password", view.password());
         }
-        for (Driver driver : ServiceLoader.load(Driver.class, drivers)) {
-            if (driver.acceptsURL(view.url())) {
-                Connection connection = driver.connect(view.url(), properties);
-                if (connection != null) {
-                    return connection;
-                }
-            }
+        Connection connection = sql().connect(view.url(), login, users);
+        if (connection == null) {
+            throw new PipelineException("show: no JDBC driver on the plugin path takes " + shownUrl());
         }
-        throw new PipelineException("show: no JDBC driver on the plugin path takes " + shownUrl());
+        return connection;
+    }
+
+    private SqlAccess sql() {
+        return ends.sql(view.url()).orElseGet(() -> new SqlAccess() {});
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
@@ -42,7 +43,9 @@ public final class PipelineTests {
                         && declaration.queries().contains(test.required(JOB).text()))
                 .flatMap(test -> JobCase.input(test.required("input")).stream())
                 .toList();
-        Plan plan = Planner.plan(declaration, tested::contains, new TestDescriptions(descriptions, rows, notes));
+        Ends ends = plugins.ends();
+        Plan plan = Planner.plan(
+                declaration, ends, tested::contains, new TestDescriptions(descriptions, ends, rows, notes));
 
         List<Supplier<TestResult>> checked = new ArrayList<>();
         for (TestNode test : tests) {

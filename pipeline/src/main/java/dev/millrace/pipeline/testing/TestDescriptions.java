@@ -1,10 +1,11 @@
 package dev.millrace.pipeline.testing;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.SqlTypes;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,7 +17,8 @@ import org.apache.kafka.connect.data.Schema;
  *
  * @param notes receives a line for each such source
  */
-record TestDescriptions(Descriptions real, List<JobCase.Input> rows, Consumer<String> notes) implements Descriptions {
+record TestDescriptions(Descriptions real, Ends ends, List<JobCase.Input> rows, Consumer<String> notes)
+        implements Descriptions {
 
     @Override
     public List<DescribedTopic> of(Request request) {
@@ -33,8 +35,9 @@ record TestDescriptions(Descriptions real, List<JobCase.Input> rows, Consumer<St
     }
 
     private List<DescribedTopic> ofTests(Request request, String reason) {
-        List<Topics> wanted =
-                request.topic() == null ? ShortForm.topicsOf(request.config()) : List.of(Topics.one(request.topic()));
+        List<Topics> wanted = request.topic() == null
+                ? ShortForm.topicsOf(request.config(), ends)
+                : List.of(Topics.one(request.topic()));
         List<DescribedTopic> described = rows.stream()
                 .map(JobCase.Input::topic)
                 .distinct()

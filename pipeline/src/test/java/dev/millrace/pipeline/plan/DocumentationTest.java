@@ -3,6 +3,7 @@ package dev.millrace.pipeline.plan;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -67,8 +68,9 @@ class DocumentationTest {
                         job.sql() != null || (job.source() != null && Files.exists(folder.resolve(job.source()))));
 
         Declaration planned = hasCode
-                ? Planner.plan(typed, job -> true, DocumentationTest::describe).declaration()
-                : Declaration.of(ShortForm.expand(pipeline, Map.of()));
+                ? Planner.plan(typed, Bundled.ENDS, job -> true, DocumentationTest::describe)
+                        .declaration()
+                : Declaration.of(ShortForm.expand(pipeline, Bundled.ENDS, Map.of()));
 
         assertThat(planned.connectors()).hasSizeGreaterThan(typed.connectors().size());
     }
@@ -81,7 +83,7 @@ class DocumentationTest {
                 new Column("customer", SqlType.of(ValueType.INT64)),
                 new Column("customer_id", SqlType.of(ValueType.INT64)));
         List<Column> ofCustomers = List.of(columns.get(0), new Column("country", SqlType.of(ValueType.STRING)));
-        return ShortForm.topicsOf(request.config()).stream()
+        return ShortForm.topicsOf(request.config(), Bundled.ENDS).stream()
                 .flatMap(topics -> topics.isOne()
                         ? Stream.of(topics.start())
                         : Stream.of("orders", "customers").map(topics.start()::concat))

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class OrderTest {
 
     private List<String> order(Input input, String... delaying) {
         List<String> lines = new ArrayList<>();
-        Order.of(parts, Set.of(delaying), input)
+        Order.of(parts, Set.of(delaying), input, Bundled.ENDS)
                 .forEach((part, settings) ->
                         settings.forEach((setting, value) -> lines.add(part + " " + setting + "=" + value)));
         return lines;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
@@ -54,7 +55,7 @@ class PlanTest {
         errors: {tolerance: all}
         """.formatted(Counted.class.getName()));
 
-        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
+        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), Bundled.ENDS);
 
         assertThat(Counted.BUILDS).hasValue(1);
         assertThat(plan.configs().get("shop-copy")).containsEntry("job.config.processing.guarantee", "exactly_once_v2");
@@ -65,7 +66,7 @@ class PlanTest {
         Path folder = Files.createDirectory(parent.resolve("shop"));
         Files.writeString(folder.resolve("pipeline.yaml"), "sources: {orders: {path: orders.csv}}");
 
-        assertThat(Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(folder))
+        assertThat(Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(folder), Bundled.ENDS)
                         .declaration()
                         .name())
                 .isEqualTo("shop");
@@ -88,7 +89,7 @@ class PlanTest {
                   plain: {connector.class: CsvSourceConnector, topic: shared}
                 """.formatted(Copy.class.getName()));
 
-        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
+        Plan plan = Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), Bundled.ENDS);
 
         assertThat(plan.request("shop", true, Set.of()).connectors())
                 .extracting(Wanted::name, Wanted::claims)
@@ -110,7 +111,8 @@ class PlanTest {
                   copy: {class: %s}
                 """.formatted(Copy.class.getName()));
 
-        assertThatThrownBy(() -> Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file)))
+        assertThatThrownBy(() ->
+                        Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), Bundled.ENDS))
                 .hasMessageContaining("reads the topic 'orders', which no part writes")
                 .hasMessageContaining("choose among orders.items")
                 .hasMessageNotContaining("did you mean 'orders'");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.millrace.connect.worker.code.Digests;
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.graph.JobTopics;
@@ -77,7 +78,11 @@ class SqlPlansTest {
     private Plan plan(String jobs, Descriptions descriptions) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("pipeline.yaml"), SOURCES.formatted(fileKeys, databaseKeys) + jobs);
-        return Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), job -> true, descriptions);
+        return Planner.plan(
+                new DeclarationReader(List.of(), Map.of(), Map.of()).read(file),
+                Bundled.ENDS,
+                job -> true,
+                descriptions);
     }
 
     /** A sink reads the sources, so that a job need not. */
@@ -479,8 +484,8 @@ class SqlPlansTest {
                 jobs: {q: {sql: TABLE customers}}""");
         List<String> asked = new ArrayList<>();
 
-        Plan plan =
-                Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), job -> true, request -> {
+        Plan plan = Planner.plan(
+                new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), Bundled.ENDS, job -> true, request -> {
                     asked.add(request.config().get("table.description"));
                     return describe(request);
                 });

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import java.io.IOException;
@@ -34,7 +35,7 @@ class StartAfterCheckTest {
                 """.formatted(awaited));
         Declaration declaration = new DeclarationReader(List.of(), Map.of(), Map.of()).read(file);
 
-        assertThatThrownBy(() -> Planner.plan(declaration))
+        assertThatThrownBy(() -> Planner.plan(declaration, Bundled.ENDS))
                 .hasMessageStartingWith(file + ":3: start.after: " + message);
     }
 }

@@ -2,10 +2,11 @@ package dev.millrace.pipeline.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,8 @@ class MissingTopicsTest {
     private static final Set<String> EXISTING = Set.of("orders", "foreign");
     private static final Set<String> PLANNED = Set.of("orders", "returns");
     private static final List<Topics> POSSIBLE = ShortForm.topicsOf(
-            Map.of("connector.class", "io.debezium.connector.postgresql.PostgresConnector", "topic.prefix", "crm"));
+            Map.of("connector.class", "io.debezium.connector.postgresql.PostgresConnector", "topic.prefix", "crm"),
+            Bundled.ENDS);
 
     private static List<String> verdicts(Subscriber part, boolean allKnown) {
         return new MissingTopics(EXISTING, PLANNED, POSSIBLE, allKnown)

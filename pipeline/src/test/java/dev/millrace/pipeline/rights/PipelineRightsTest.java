@@ -3,6 +3,7 @@ package dev.millrace.pipeline.rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
@@ -25,7 +26,7 @@ class PipelineRightsTest {
 
     private Plan plan(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("pipeline.yaml"), "name: shop\n" + text);
-        return Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file));
+        return Planner.plan(new DeclarationReader(List.of(), Map.of(), Map.of()).read(file), Bundled.ENDS);
     }
 
     private static List<String> lines(Rights rights) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.streams.Job;
@@ -109,7 +110,8 @@ public class PipelineTestsTest {
         Path file = Files.writeString(
                 folder.resolve("pipeline.yaml"),
                 "name: shop\nformat: json\njobs: {sut: {class: " + job.getName() + "}}\ntests: tests.yaml\n");
-        try (var plugins = new DryRun(WorkerConfig.of(Map.of("bootstrap.servers", "127.0.0.1:0")))) {
+        try (var plugins = new DryRun(
+                WorkerConfig.of(Map.of("bootstrap.servers", "127.0.0.1:0")), Bundled.PLUGINS.search("service_load"))) {
             return PipelineTests.run(
                             new DeclarationReader(List.of(), Map.of(), Map.of()).read(file),
                             plugins,
@@ -224,7 +226,8 @@ public class PipelineTestsTest {
             throw new ConnectException("no connection");
         };
 
-        try (var plugins = new DryRun(WorkerConfig.of(Map.of("bootstrap.servers", "127.0.0.1:0")))) {
+        try (var plugins = new DryRun(
+                WorkerConfig.of(Map.of("bootstrap.servers", "127.0.0.1:0")), Bundled.PLUGINS.search("service_load"))) {
             assertThat(PipelineTests.run(
                             new DeclarationReader(List.of(), Map.of(), Map.of()).read(file),
                             plugins,

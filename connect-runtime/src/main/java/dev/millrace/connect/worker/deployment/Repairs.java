@@ -11,6 +11,7 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.rows.contract.end.SourceEnd;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,10 +125,12 @@ final class Repairs implements Repair.Finder {
         }
         established.removeAll(replaced(source.connector(), established));
         Map<String, String> config = Objects.requireNonNull(source.after()).config();
-        var reload =
-                new SourceReload(worker, source.connector(), config, new StaleOffsets(config, claims, established));
+        SourceEnd end = worker.worker().plugins().ends().source(config);
+        var reload = new SourceReload(worker, source.connector(), config, new StaleOffsets(config, end, established));
         List<String> tables = reload.partitions().stream()
-                .map(partition -> String.valueOf(partition.getOrDefault("table", partition.get("shard"))))
+                .map(partition -> end.originOf(config, partition)
+                        .map(SourceEnd.Origin::name)
+                        .orElse("a table"))
                 .distinct()
                 .sorted()
                 .toList();

@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.preview;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
@@ -12,7 +13,6 @@ import dev.millrace.connect.worker.Secrets;
 import dev.millrace.connect.worker.TableCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
-import dev.millrace.connect.worker.supervision.TaskWithResources;
 import dev.millrace.rows.contract.Table;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,8 +34,9 @@ public final class DryRun implements AutoCloseable {
     private final Preview preview;
     private final TableCheck tables;
 
-    public DryRun(WorkerConfig worker) {
-        this.registry = Plugins.discover(worker.pluginPath(), worker.pluginDiscovery(), DryRun.class.getClassLoader());
+    /** @param registry the caller closes it */
+    public DryRun(WorkerConfig worker, Plugins registry) {
+        this.registry = registry;
         this.plugins = new ConfiguredPlugins(worker, registry);
         this.secrets = new Secrets(worker, registry);
         this.preview = new Preview(worker, plugins, secrets);
@@ -61,6 +62,10 @@ public final class DryRun implements AutoCloseable {
     /** See {@link TableCheck#describe}. */
     public List<Table> describe(Map<String, String> raw) {
         return tables.describe(raw);
+    }
+
+    public Ends ends() {
+        return registry.ends();
     }
 
     /** Returns the converter plugin with a class name. */
@@ -107,6 +112,6 @@ public final class DryRun implements AutoCloseable {
 
     @Override
     public void close() {
-        TaskWithResources.closeAll(List.of(registry, secrets));
+        secrets.close();
     }
 }

@@ -8,11 +8,14 @@ import dev.millrace.connect.task.PlainValues;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Trait;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.DataException;
@@ -50,11 +53,16 @@ record LineSearch(ConfiguredPlugins plugins, Secrets secrets) {
 
     private Optional<String> search(SinkRecord row, Map<String, String> config) {
         Plugin plugin = plugins.connector(config);
-        if (!SourceSample.keepsFiles(plugin, config)) {
+        SourceEnd end = plugins.source(config);
+        Map<String, String> readOnly = new HashMap<>(config);
+        end.prepare(SourceEnd.Use.SAMPLE, readOnly);
+        if (!end.traits(config).containsAll(Set.of(Trait.FILES, Trait.STORED)) || !readOnly.equals(config)) {
             return Optional.empty();
         }
-        config.put("malformed.rows", "skip");
-        config.remove("malformed.rows.topic");
+        end.malformedSetting().ifPresent(setting -> {
+            config.put(setting, "skip");
+            config.remove(setting + ".topic");
+        });
         JsonNode wanted = PlainValues.json(row.valueSchema(), row.value());
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader());
                 Transformations<SourceRecord> chain = plugins.transformations(config)) {

@@ -5,19 +5,18 @@ import dev.millrace.connect.task.SourceInstance;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;
+import dev.millrace.rows.contract.end.SourceEnd;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -30,12 +29,6 @@ final class SourceSample {
 
     /** A pause of this length after the first records ends the sample. */
     private static final Duration QUIET = Duration.ofSeconds(3);
-
-    /** The file sources move and delete empty or unreadable files without a commit. */
-    private static final Pattern FILE_SOURCES = Pattern.compile("dev\\.millrace\\.connector\\.(csv|files)\\..*");
-
-    private static final Set<String> FILE_WRITES =
-            Set.of("cleanup.policy", "finished.path", "error.path", "processing.file.extension");
 
     private final ConfiguredPlugins plugins;
     private final Plugin plugin;
@@ -59,15 +52,7 @@ final class SourceSample {
         this.config = new HashMap<>(config);
         this.count = count;
         this.config.remove(Mirror.ENABLE);
-        if (FILE_SOURCES.matcher(plugin.className()).matches()) {
-            this.config.keySet().removeAll(FILE_WRITES);
-        }
-    }
-
-    /** Returns whether a source reads files, and leaves them in place. */
-    static boolean keepsFiles(Plugin plugin, Map<String, String> config) {
-        return FILE_SOURCES.matcher(plugin.className()).matches()
-                && FILE_WRITES.stream().noneMatch(config::containsKey);
+        plugins.source(config).prepare(SourceEnd.Use.SAMPLE, this.config);
     }
 
     /** Returns the one record that passes a test, if a finite sample reaches the source's end in time. */

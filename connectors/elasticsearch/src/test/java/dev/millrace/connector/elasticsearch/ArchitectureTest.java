@@ -23,6 +23,7 @@ class ArchitectureTest {
                     "dev.millrace.connector.elasticsearch.(*)..")
             .should()
             .notDependOnEachOther()
+            .ignoreDependency(resideInAnyPackage("..elasticsearch.end"), alwaysTrue())
             .ignoreDependency(alwaysTrue(), resideInAnyPackage("..elasticsearch.cluster", "..elasticsearch.task"))
             .ignoreDependency(
                     resideInAnyPackage("..elasticsearch.confluent"), resideInAnyPackage("..elasticsearch.sink"));

@@ -2,7 +2,6 @@ package dev.millrace.pipeline.operate.reload;
 
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.verify.OpenSource;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
@@ -19,6 +18,7 @@ import dev.millrace.pipeline.operate.rewind.Rewind;
 import dev.millrace.pipeline.operate.rewind.SourceReset;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,9 +122,7 @@ public final class Reload implements Operation {
                     .filter(topic -> part.type() == ConnectorType.JOB && part.reads(topic) && !tables.contains(topic))
                     .forEach(emptied::add);
             // The tombstones of made-up keys miss the documents that a repair has added.
-            if (part.config()
-                    .getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "")
-                    .endsWith("ElasticsearchSinkConnector")) {
+            if (worker.worker().plugins().has(part.config(), Trait.DELETES_BY_KEY_ONLY)) {
                 topics.stream()
                         .filter(mirror.keyless::contains)
                         .filter(part::reads)

@@ -9,6 +9,8 @@ import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.operate.rewind.SourceReset;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -28,10 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** The topics that a source can fill again, with their names for users and their offsets. */
 final class SourceTables {
 
-    private static final String TABLE = "table";
-
     final DeployedPart source;
     final Set<String> keyless = new HashSet<>();
+    private final SourceEnd end;
     private final String prefix;
     private final List<ConnectorOffsets.Entry> offsets;
     private final Set<String> topics;
@@ -47,6 +48,8 @@ final class SourceTables {
     SourceTables(ConnectWorker worker, DeployedPart source) {
         requireInput(worker, source);
         this.source = source;
+        this.end = worker.worker().plugins().source(source.config());
+        Set<Trait> traits = end.traits(source.config());
         this.prefix = source.config().getOrDefault("topic.prefix", "").strip();
         this.offsets = worker.offsets(source.connector()).offsets();
         this.topics = new TreeSet<>(source.wiring().outputs());
@@ -56,17 +59,10 @@ final class SourceTables {
                 .forEach(table -> keyless.add(table.topic()));
         Set<String> present = described.stream().map(Table::topic).collect(Collectors.toSet());
         // Without its table, a topic has the last copy of the rows.
-        if (present.isEmpty()
-                && worker.worker()
-                        .plugins()
-                        .connector(source.config())
-                        .className()
-                        .endsWith("JdbcSourceConnector")) {
+        if (present.isEmpty() && traits.contains(Trait.DATABASE)) {
             throw new PipelineException(source.connector() + " finds no table: check its database and its rights");
         }
-        if (present.isEmpty()
-                && !offsets.isEmpty()
-                && !source.config().getOrDefault("output.format.value", "").equalsIgnoreCase("schemaless")) {
+        if (present.isEmpty() && !offsets.isEmpty() && !traits.contains(Trait.SCHEMALESS)) {
             throw new PipelineException(source.connector()
                     + " finds no file or index with columns, so its rows would be lost: restore its input");
         }
@@ -99,7 +95,9 @@ final class SourceTables {
             if (partition == null || present.contains(topicOf(partition))) {
                 continue;
             }
-            Object lost = partition.get(partition.containsKey(TABLE) ? TABLE : "shard");
+            String lost = end.originOf(source.config(), partition)
+                    .map(SourceEnd.Origin::name)
+                    .orElse(null);
             if (lost != null) {
                 throw new PipelineException(
                         source.connector() + " renames its topics and does not find " + lost
@@ -143,10 +141,7 @@ final class SourceTables {
     }
 
     private Stream<String> files() {
-        return offsets.stream()
-                .flatMap(entry -> entry.offset() != null && entry.offset().get("path") instanceof String file
-                        ? Stream.of(file)
-                        : Stream.empty());
+        return offsets.stream().flatMap(entry -> Optional.ofNullable(entry.offset()).flatMap(end::fileOf).stream());
     }
 
     /** Returns the files on a disk that the source has read, and that are gone. */
@@ -175,15 +170,17 @@ final class SourceTables {
 
     /** Returns an empty text if the topic is not known. The offsets of other products name a table with its catalog, or without its schema. */
     private String topicOf(Map<String, ? extends @Nullable Object> partition) {
-        if (partition.get(TABLE) instanceof String table) {
-            return Optional.ofNullable(ofTables.get(table))
-                    .or(() -> ofTables.entrySet().stream()
-                            .filter(own -> table.endsWith("." + own.getKey())
-                                    || own.getKey().endsWith("." + table))
-                            .map(Map.Entry::getValue)
-                            .findFirst())
-                    .orElse("");
+        SourceEnd.Origin origin = end.originOf(source.config(), partition).orElse(null);
+        if (origin == null || !end.traits(source.config()).contains(Trait.DATABASE)) {
+            return origin == null ? "" : origin.topics().get(0);
         }
-        return partition.get("shard") instanceof String shard ? prefix + shard.replaceFirst("/.*", "") : "";
+        String table = origin.name();
+        return Optional.ofNullable(ofTables.get(table))
+                .or(() -> ofTables.entrySet().stream()
+                        .filter(own -> table.endsWith("." + own.getKey())
+                                || own.getKey().endsWith("." + table))
+                        .map(Map.Entry::getValue)
+                        .findFirst())
+                .orElse("");
     }
 }

@@ -19,6 +19,7 @@ import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.Suspension;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -122,7 +123,7 @@ final class CatchUp {
 
     private void awaitCommit(String name, Subscriber reader, Map<TopicPartition, Long> ends)
             throws InterruptedException {
-        boolean writesFiles = worker.config(name).containsKey("output.path");
+        boolean writesFiles = worker.worker().plugins().has(worker.config(name), Trait.FILES);
         int idle = 0;
         for (long pauses = 1; runs(name) && !backlog.hasPassed(reader, ends); pauses++) {
             if (!reader.isJob() && pauses % PAUSES_PER_COMMIT == 0) {

@@ -10,6 +10,7 @@ import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,8 +26,6 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class FormerResults {
 
-    private static final String URL = "connection.url";
-
     private final Map<String, Map<String, String>> sinks = new TreeMap<>();
     private final List<Map<String, String>> mirrors;
     private final Set<String> ofJobs = new TreeSet<>();
@@ -41,9 +40,9 @@ public final class FormerResults {
                 .filter(job -> configs.containsKey(job.config().connector()))
                 .forEach(job -> ofJobs.addAll(job.inspection().topics().outputs()));
         configs.forEach((name, config) -> {
-            if (Part.isSink(config)
-                    && config.containsKey(URL)
-                    && !config.get(URL).contains(folder.toAbsolutePath().normalize() + "/")) {
+            String url =
+                    Part.isSink(config) ? config.get(plan.ends().sink(config).urlSetting()) : null;
+            if (url != null && !url.contains(folder.toAbsolutePath().normalize() + "/")) {
                 sinks.put(name, config);
             }
         });
@@ -99,11 +98,12 @@ public final class FormerResults {
     private static boolean losesInput(ConnectWorker worker, Map<String, String> part) {
         var plugin = worker.worker().plugins().connector(part);
         return plugin.type() == PluginType.SOURCE
-                && !plugin.className().startsWith("dev.millrace.connector.datagen.")
+                && !worker.worker().plugins().has(part, Trait.GENERATED)
                 && SourceReset.obstacle(worker, part) != null;
     }
 
     private static String url(ConnectWorker worker, Map<String, String> config) {
-        return worker.worker().secrets().resolve(config).getOrDefault(URL, "");
+        String setting = worker.worker().plugins().end(config).urlSetting();
+        return worker.worker().secrets().resolve(config).getOrDefault(setting, "");
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.sql.SqlJob;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,31 +20,21 @@ record InputIdentity(Set<String> topicIds, int checksum) {
 
     private static final List<String> TRANSFORMS = List.of("transforms.", "predicates.");
 
-    /** Prefixes of the settings of sources and jobs. Others, such as the pause between polls, differ between a run and its deployment. */
-    private static final List<String> SELECTION = List.of(
-            "connection.url",
-            "connection.user",
-            "catalog.pattern",
-            "schema.pattern",
-            "table.patterns",
-            "table.whitelist",
-            "table.include.list",
-            "query",
-            "index.names",
-            "input.path",
-            "input.file.pattern",
-            "transforms.",
-            "predicates.",
-            SqlJob.TEXT_SETTING);
-
     static InputIdentity of(RunningWorker worker, DeployedPart sink, List<DeployedPart> upstream) {
         Set<String> topicIds = Set.copyOf(worker.cluster().topicIds().values());
         String selection = Stream.concat(
                         settings(worker, sink, TRANSFORMS),
-                        upstream.stream().flatMap(part -> settings(worker, part, SELECTION)))
+                        upstream.stream().flatMap(part -> settings(worker, part, selection(worker, part))))
                 .sorted()
                 .collect(Collectors.joining("\n"));
         return new InputIdentity(topicIds, selection.hashCode());
+    }
+
+    private static List<String> selection(RunningWorker worker, DeployedPart part) {
+        List<String> prefixes = new ArrayList<>(TRANSFORMS);
+        prefixes.add(SqlJob.TEXT_SETTING);
+        prefixes.addAll(worker.plugins().source(part.config()).selection());
+        return prefixes;
     }
 
     private static Stream<String> settings(RunningWorker worker, DeployedPart part, List<String> prefixes) {

@@ -7,15 +7,14 @@ import dev.millrace.connect.worker.SourceReload;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.deployment.Footprints;
 import dev.millrace.pipeline.deployed.DeployedPart;
-import dev.millrace.pipeline.graph.Part;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,26 +30,11 @@ public record SourceReset(
         Set<String> resent,
         Predicate<Map<String, ? extends @Nullable Object>> offsets) {
 
-    private static final Pattern READS_AGAIN =
-            Pattern.compile("dev\\.millrace\\.connector\\.(csv|files|jdbc|elasticsearch)\\..*");
-
     /** Returns why a source does not have its rows any more; null if it has. */
     public static @Nullable String obstacle(ConnectWorker worker, Map<String, String> config) {
-        if (Part.removesFiles(config)) {
-            return "it moves or deletes the files that it has read: put them back, and remove its cleanup.policy and finished.path";
-        }
-        if (Stream.of("timestamp.initial", "timestamp.initial.ms")
-                .anyMatch(setting -> config.getOrDefault(setting, "").strip().equals("-1"))) {
-            return "it skips the rows from before its start: set its timestamp.initial to a time";
-        }
-        return READS_AGAIN
-                                .matcher(worker.worker()
-                                        .plugins()
-                                        .connector(config)
-                                        .className())
-                                .matches()
-                        && !Footprints.usesOtherBrokers(config)
-                ? null
+        SourceEnd end = worker.worker().plugins().source(config);
+        return end.traits(config).contains(Trait.STORED) && !Footprints.usesOtherBrokers(config)
+                ? end.obstacleToReload(config).orElse(null)
                 : "that needs one of Millrace's sources for files, tables or indexes, on the workers' brokers: use millrace offsets reset";
     }
 

@@ -2,9 +2,8 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.SourceType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +36,12 @@ final class BadRecords {
     }
 
     /** Call it after the source's transformations are added. */
-    void addTo(Draft source, SourceType type) {
+    void addTo(Draft source, SourceEnd type) {
         if (tolerated) {
-            type.setAside(malformed, source).ifPresent(topic -> {
+            type.malformedSetting().ifPresent(setting -> {
+                source.set(setting, "dead-letter");
+                source.set(setting + ".topic", malformed);
+                String topic = source.get(setting + ".topic");
                 topics.add(topic);
                 source.exemptFromTransforms(topic);
             });

@@ -1,9 +1,9 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.deploy.ClaimRules;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
-import dev.millrace.pipeline.plan.shortform.type.Types;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,32 +12,29 @@ import java.util.Map;
 public final class Claims {
     private Claims() {}
 
-    /** Returns the topics that any source writes; none if they are not known before it runs. */
-    public static List<Topics> topicsOf(Map<String, String> source) {
-        return Writer.topicsOf(Types.ofSource(source), source);
-    }
-
     /** Returns the known topics of each short-form source, by its connector's name. A prefix ends with {@code *}. */
-    public static Map<String, List<String>> ofSources(Pipeline expanded) {
+    public static Map<String, List<String>> ofSources(Pipeline expanded, Ends ends) {
         Map<String, List<String>> claims = new HashMap<>();
         expanded.connectors().forEach((name, config) -> {
             List<String> origin = expanded.places().origins().get(List.of("connectors", name));
             if (origin != null && origin.get(0).equals("sources")) {
-                Writer writer =
-                        Writer.ofSource(expanded.places().place("connectors", name), Types.ofSource(config), config);
-                claims.put(name, writer.known().stream().map(Topics::toString).toList());
+                claims.put(
+                        name,
+                        ShortForm.topicsOf(config, ends).stream()
+                                .map(Topics::toString)
+                                .toList());
             }
         });
         return claims;
     }
 
     /** Returns the prefixes under which sources create topics with the partitions of {@code parallelism}. */
-    public static List<String> dividedPrefixes(Pipeline expanded) {
+    public static List<String> dividedPrefixes(Pipeline expanded, Ends ends) {
         int count = expanded.parallelism().count();
         if (count == 1) {
             return List.of();
         }
-        return ofSources(expanded).entrySet().stream()
+        return ofSources(expanded, ends).entrySet().stream()
                 .filter(source -> Integer.toString(count)
                         .equals(expanded.connectors()
                                 .getOrDefault(source.getKey(), Map.of())

@@ -2,7 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,10 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
-import dev.millrace.pipeline.plan.shortform.type.SinkType;
-import dev.millrace.pipeline.plan.shortform.type.SourceType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -39,7 +38,7 @@ final class Division {
     }
 
     /** Notes the order that the topics of a source need. Call this and {@link #noteSink} for all parts before the first is divided. */
-    void noteSource(Source source, SourceType type, Draft draft, Writer writer) {
+    void noteSource(Source source, SourceEnd type, Draft draft, Writer writer) {
         if (source.mirror()) {
             keepOrder(topicsOf(writer), "a mirror keeps transactions whole");
         } else if (type.recordKeys(draft.config()) == RecordKeys.NONE
@@ -52,10 +51,11 @@ final class Division {
         }
     }
 
-    void noteSink(Draft draft, SinkType type, Subscription subscription, boolean isOneFile) {
-        if (isOneFile || type.hasOwnKeys(draft)) {
+    void noteSink(Draft draft) {
+        boolean isOneFile = draft.has(Trait.ONE_FILE);
+        if (isOneFile || draft.has(Trait.OWN_KEYS)) {
             keepOrder(
-                    subscription.topics(),
+                    draft.topics(),
                     draft.endpoint().place() + (isOneFile ? " writes one file" : " may have keys of its own"));
         }
     }
@@ -64,7 +64,7 @@ final class Division {
         topics.forEach(each -> undivided.putIfAbsent(each, reason));
     }
 
-    void divideSource(Source source, SourceType type, Draft draft, Writer writer) {
+    void divideSource(Source source, SourceEnd type, Draft draft, Writer writer) {
         Optional<String> order = reasonForOrder(topicsOf(writer));
         if (count > 1
                 && order.isEmpty()
@@ -75,7 +75,7 @@ final class Division {
                 .or(() -> type.divide(draft)));
     }
 
-    private Optional<String> needsOneReader(Source source, SourceType type, Draft draft, Writer writer) {
+    private Optional<String> needsOneReader(Source source, SourceEnd type, Draft draft, Writer writer) {
         RecordKeys keys = type.recordKeys(draft.config());
         if (!source.key().isEmpty() || keys == RecordKeys.NAMED || keys == RecordKeys.OPTIONAL) {
             return Optional.of("a key may occur twice, and its last row counts");
@@ -96,14 +96,16 @@ final class Division {
                 : Optional.empty();
     }
 
-    void divideSink(Draft draft, SinkType type, Subscription subscription) {
+    void divideSink(Draft draft, Subscription subscription) {
         boolean readsJavaJob = jobs.entrySet().stream()
                 .filter(job -> !isQuery(job.getKey()))
                 .flatMap(job -> job.getValue().outputs().stream())
                 .anyMatch(topic -> subscription.reads(Topics.one(topic)));
         divide(draft, () -> reasonForOrder(subscription.topics())
-                .or(() -> type.needsOneTask(draft))
-                .or(() -> readsJavaJob && draft.get("pk.mode").equals("auto")
+                .or(() -> draft.has(Trait.ONE_WRITER)
+                        ? Optional.of("an embedded database has one writer")
+                        : Optional.empty())
+                .or(() -> readsJavaJob && draft.has(Trait.INFERS_KEY_COLUMNS)
                         ? Optional.of("the columns for the keys of a job in Java are found from its rows")
                         : Optional.empty()));
     }

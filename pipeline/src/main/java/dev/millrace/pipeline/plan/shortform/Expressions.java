@@ -7,8 +7,7 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.SourceType;
+import dev.millrace.rows.contract.end.SourceEnd;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.transforms.Transformation;
 
@@ -36,6 +36,9 @@ public final class Expressions {
     /** Such an expression may read a column only where it exists. */
     private static final Pattern GUARD = Pattern.compile("(?<![\\w.])(has\\s*\\(|topic\\b|in\\s+value\\b(?![.\\[]))");
 
+    /** The value, or one of its fields as value.a or value.`a b`. */
+    private static final Pattern ANY_READ = Pattern.compile("\\bvalue\\b(?:\\.(\\w++(?!\\s*\\()|`[^`,]+`))?");
+
     private Expressions() {}
 
     /** Compiles one expression if a pipeline has any. The first one loads 1,700 classes. */
@@ -53,18 +56,41 @@ public final class Expressions {
     }
 
     /** Translates a source with its expressions. A key that {@code select} computes is taken after them, unless it is a table's. */
-    static void translate(Source source, SourceType type, Draft draft) {
+    static void translate(Source source, SourceEnd type, Draft draft) {
         Endpoint endpoint = source.endpoint();
         boolean computesKey = endpoint.url() == null && source.key().stream().anyMatch(endpoint.select()::containsKey);
-        type.translate(computesKey ? source.withoutKey() : source, draft);
-        addTo(draft);
-        columns(endpoint).forEach((column, place) -> type.requireColumn(column, place, draft));
         if (computesKey) {
-            SourceType.keyFromValue(source, draft);
+            draft.hide("key");
+        }
+        type.configure(draft);
+        if (!type.takes("key")) {
+            keyFromValue(draft.values("key"), draft);
+        }
+        addTo(draft);
+        columns(endpoint).forEach(draft::requireColumn);
+        if (computesKey) {
+            keyFromValue(source.key(), draft);
             source.key().stream()
                     .filter(column -> !endpoint.select().containsKey(column))
-                    .forEach(column -> type.requireColumn(column, endpoint.at("key"), draft));
+                    .forEach(column -> draft.requireColumn(column, endpoint.at("key")));
         }
+    }
+
+    private static void keyFromValue(List<String> fields, Draft draft) {
+        if (!fields.isEmpty()) {
+            Place place = draft.endpoint().at("key");
+            String transform = draft.transform("key", "org.apache.kafka.connect.transforms.ValueToKey", place);
+            draft.set(transform + "fields", String.join(",", fields), place);
+        }
+    }
+
+    /** Returns all fields that an entry's expressions may read; {@code *} stands for any. */
+    static Set<String> fieldsRead(Endpoint endpoint) {
+        return ANY_READ.matcher(endpoint.where() + "\n"
+                        + String.join("\n", endpoint.select().values()))
+                .results()
+                .map(read -> read.group(1) == null ? "*" : read.group(1).replace("`", ""))
+                .collect(Collectors.toSet());
     }
 
     static void addTo(Draft draft) {

@@ -1,9 +1,10 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.graph.Part;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,17 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the targets of sinks against the tables that the sources describe. The file does not name those. */
-public final class FoundTables {
-
-    private FoundTables() {}
+public record FoundTables(Ends ends) {
 
     /**
      * Returns a problem for each sink that would write two topics to one target.
      *
      * @param described returns the topics of a source, by its name
      */
-    public static List<Problem> clashes(
-            Map<String, Map<String, String>> configs, Function<String, List<String>> described) {
+    public List<Problem> clashes(Map<String, Map<String, String>> configs, Function<String, List<String>> described) {
         List<Problem> problems = new ArrayList<>();
         configs.forEach((name, config) -> {
             String regex = config.get(ConnectorDefinition.TOPICS_REGEX);
@@ -40,9 +38,9 @@ public final class FoundTables {
         return problems;
     }
 
-    private static Stream<Topics> written(
+    private Stream<Topics> written(
             String source, Map<String, String> config, Function<String, List<String>> described) {
-        return ShortForm.topicsOf(config).stream()
+        return ShortForm.topicsOf(config, ends).stream()
                 .flatMap(topics -> topics.isOne()
                         ? Stream.of(topics)
                         : described.apply(source).stream()

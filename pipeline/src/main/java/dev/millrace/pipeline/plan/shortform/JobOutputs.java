@@ -4,10 +4,10 @@ import dev.millrace.connect.deploy.Problem;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
-import dev.millrace.pipeline.plan.shortform.type.SinkType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +57,7 @@ final class JobOutputs {
      *
      * @return the topics that the sink reads from their beginning at each start
      */
-    List<String> addTo(Draft sink, Sink.@Nullable Events events, SinkType type, Subscription subscription) {
+    List<String> addTo(Draft sink, Sink.@Nullable Events events, SinkEnd type, Subscription subscription) {
         List<String> others = topics(OPEN_TO_CHOICE::contains, subscription).stream()
                 .filter(topic -> !pipeline.isCompacted(topic))
                 .toList();
@@ -65,20 +65,20 @@ final class JobOutputs {
                 .filter(topic -> mayRepeatKeys(topic, false, new HashSet<>()))
                 .toList();
         List<String> appended = new ArrayList<>(topics(OutputKeys.PARTITIONING::equals, subscription));
-        if (events != null && !type.replacesByKey(sink)) {
+        if (events != null && !sink.has(Trait.UPSERTS)) {
             throw sink.endpoint()
                     .at("events")
                     .error("is for a table or index whose config says nothing of keys: remove it");
         } else if (events == Sink.Events.APPEND) {
             appended.addAll(others);
-        } else if (events == null && type.replacesByKey(sink) && !replaced.isEmpty()) {
+        } else if (events == null && sink.has(Trait.UPSERTS) && !replaced.isEmpty()) {
             warnings.add(Problem.warning(
                     sink.connectorName(),
                     sink.endpoint().place() + ": events of " + String.join(", ", replaced)
                             + " with the same key replace each other: give the sink 'events: append' to keep all,"
                             + " or 'events: upsert' to keep the last of each key"));
         }
-        if (!appended.isEmpty() && type.replacesByKey(sink)) {
+        if (!appended.isEmpty() && sink.has(Trait.UPSERTS)) {
             String transform = sink.transform(
                     "key",
                     "dev.millrace.connector.transforms.DropKey",
@@ -89,7 +89,7 @@ final class JobOutputs {
             }
         }
         List<String> tables = topics(OutputKeys::isTable, subscription);
-        return !tables.isEmpty() && type.keepLastRows(tables, sink) ? tables : List.of();
+        return !tables.isEmpty() && type.keepLastRows(sink, tables, false) ? tables : List.of();
     }
 
     List<Problem> warnings() {

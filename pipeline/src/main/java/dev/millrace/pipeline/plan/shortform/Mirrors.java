@@ -5,11 +5,12 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.SinkType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,22 +78,14 @@ final class Mirrors {
     }
 
     /** Makes a sink of files replace them. Returns whether it does. */
-    boolean addSink(Draft sink, SinkType type, Subscription subscription) {
-        if (!mirrors.isEmpty()) {
-            type.besideMirror(sink);
+    boolean addSink(Draft sink, SinkEnd type, Subscription subscription) {
+        if (!mirrors.isEmpty() && sink.has(Trait.NOTES_FORMER_ROWS)) {
+            sink.set(FormerRows.SETTING, "true");
         }
         List<String> read = topics().filter(subscription::reads)
                 .map(topics -> topics.start() + (topics.isOne() ? "" : "*"))
                 .toList();
-        if (read.isEmpty() || sink.get("output.path").isEmpty() || sink.isGiven("table.topics")) {
-            return false;
-        }
-        if (!type.keepLastRows(read, sink)) {
-            throw sink.endpoint()
-                    .at("config")
-                    .error("a mirror has one file for each table: remove the settings for folders and names of files");
-        }
-        return true;
+        return !read.isEmpty() && type.keepLastRows(sink, read, true);
     }
 
     private Stream<Topics> topics() {

@@ -1,12 +1,15 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
-import dev.millrace.pipeline.plan.shortform.type.Types;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,55 +24,50 @@ import java.util.function.Predicate;
  */
 public record QuerySource(
         Place place,
+        SourceEnd end,
         Map<String, String> config,
         List<Topics> topics,
         Set<String> selected,
         Predicate<String> altersColumn) {
 
-    static QuerySource of(Endpoint endpoint, Draft draft, Writer writer) {
+    static QuerySource of(Draft draft, Ends ends) {
+        Endpoint endpoint = draft.endpoint();
         // The key of a file's row is taken after select, and that of a table's row before.
         return new QuerySource(
                 endpoint.place(),
+                ends.source(draft.config()),
                 draft.config(),
-                writer.known(),
+                draft.topics(),
                 endpoint.select().keySet(),
                 column -> draft.isGiven(ConnectorDefinition.TRANSFORMS)
                         || (endpoint.url() != null && endpoint.select().containsKey(column)));
     }
 
-    static QuerySource ofConnector(Place place, Map<String, String> config) {
+    static QuerySource ofConnector(Place place, Map<String, String> config, Ends ends) {
         return new QuerySource(
                 place,
+                ends.source(config),
                 config,
-                ShortForm.topicsOf(config),
+                ShortForm.topicsOf(config, ends),
                 Set.of(),
                 column -> config.containsKey(ConnectorDefinition.TRANSFORMS));
     }
 
     /** Returns whether a record replaces or deletes the row of its key, in a topic with or without keys of the source's own. */
     public boolean changesRows(boolean hasKeys) {
-        return Mirror.isEnabled(config) || (hasKeys && Types.ofSource(config).replacesRows(config));
+        boolean repeatsKeys =
+                end.recordKeys(config) != RecordKeys.NONE && !end.traits(config).contains(Trait.EACH_KEY_ONCE);
+        return Mirror.isEnabled(config) || (hasKeys && repeatsKeys);
     }
 
     public boolean readsFiles() {
-        return readsFiles(config);
+        return end.traits(config).contains(Trait.FILES);
     }
 
-    public static boolean readsFiles(Map<String, String> config) {
-        return config.containsKey("input.path");
-    }
-
-    /** Returns whether a column's type follows from the files of the moment, and from no setting. */
-    public boolean guessesType(String column) {
-        return readsFiles()
-                && config.keySet().stream()
-                        .noneMatch(setting -> setting.equals("value.schema")
-                                || setting.equalsIgnoreCase("field." + column + ".type")
-                                || setting.equalsIgnoreCase("field." + column + ".format"));
-    }
-
-    public Map<String, String> toDescribe() {
-        return Types.ofSource(config).toDescribe(config);
+    public Map<String, String> configFor(SourceEnd.Use use) {
+        Map<String, String> copy = new HashMap<>(config);
+        end.prepare(use, copy);
+        return copy;
     }
 
     /** Leaves out the config, which contains passwords. */

@@ -1,5 +1,7 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.connect.plugin.Ends;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -8,14 +10,12 @@ import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
-import dev.millrace.pipeline.plan.shortform.type.DatabaseCopies;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
-import dev.millrace.pipeline.plan.shortform.type.SinkType;
-import dev.millrace.pipeline.plan.shortform.type.SourceType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
-import dev.millrace.pipeline.plan.shortform.type.Types;
-import java.nio.file.Path;
+import dev.millrace.rows.contract.end.Peers;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,15 +24,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Expands the sources and sinks of one pipeline into its other keys. */
 public final class ShortForm {
 
-    private record SourcePart(Source source, SourceType type, Draft draft, Writer writer) {}
+    private record SourcePart(Source source, SourceEnd type, Draft draft, Writer writer) {
 
-    private record SinkPart(SinkType type, Draft draft, Subscription subscription) {}
+        /** The config has the last word on a source that is no mirror. */
+        boolean follows() {
+            return source.mirror()
+                    ? source.follows()
+                    : draft.has(Trait.FOLLOWS) || (source.follows() && !draft.has(Trait.FINITE));
+        }
+    }
+
+    private record SinkPart(Draft draft, Subscription subscription) {}
 
     private final Pipeline pipeline;
+    private final Ends ends;
     private final Map<String, JobTopics> jobTopics;
     private final BadRecords badRecords;
     private final Converters converters;
@@ -46,8 +57,10 @@ public final class ShortForm {
     private final List<SinkPart> sinks = new ArrayList<>();
     private final List<Draft> drafts = new ArrayList<>();
 
-    private ShortForm(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
+    private ShortForm(Pipeline pipeline, Ends ends, Map<String, JobTopics> jobTopics) {
+        pipeline.shortForm().requireKnownKeys(ends);
         this.pipeline = pipeline;
+        this.ends = ends;
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
         this.collisions = new Collisions(pipeline);
@@ -63,8 +76,8 @@ public final class ShortForm {
      * @param jobTopics by the job's name; a job whose code is not at hand is absent
      * @throws PipelineException with the place of the first mistake
      */
-    public static Pipeline expand(Pipeline pipeline, Map<String, JobTopics> jobTopics) {
-        var form = new ShortForm(pipeline, jobTopics);
+    public static Pipeline expand(Pipeline pipeline, Ends ends, Map<String, JobTopics> jobTopics) {
+        var form = new ShortForm(pipeline, ends, jobTopics);
         return pipeline.shortForm().isEmpty() ? form.withRetention() : form.expand();
     }
 
@@ -72,32 +85,30 @@ public final class ShortForm {
     public static Map<String, String> defaultsOfJobs(Pipeline pipeline) {
         Map<String, String> config = new LinkedHashMap<>();
         if (!pipeline.shortForm().isEmpty()) {
-            var form = new ShortForm(pipeline, Map.of());
-            form.addJobDefaults(config);
-            config.put("format", form.converters.format().text());
+            addJobDefaults(config, new BadRecords(pipeline));
+            config.put("format", new Converters(pipeline).format().text());
         }
         return config;
     }
 
     /** Returns all sources, with the settings that they have before their readers are known. */
-    public static List<QuerySource> sourcesOf(Pipeline pipeline) {
-        var form = new ShortForm(pipeline, Map.of());
+    public static List<QuerySource> sourcesOf(Pipeline pipeline, Ends ends) {
+        var form = new ShortForm(pipeline, ends, Map.of());
         pipeline.shortForm().sources().forEach(form::addSource);
-        DatabaseCopies.addTo(form.sourceEnds(), List.of(), written -> true);
+        form.drafts.forEach(draft -> draft.end().adapt(draft, new Peers(List.of(), Set.of(), Set.of())));
         List<QuerySource> sources = new ArrayList<>();
-        form.sources.forEach(
-                part -> sources.add(QuerySource.of(part.source().endpoint(), part.draft(), part.writer())));
+        form.sources.forEach(part -> sources.add(QuerySource.of(part.draft(), ends)));
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
-                sources.add(QuerySource.ofConnector(pipeline.places().place("connectors", name), config));
+                sources.add(QuerySource.ofConnector(pipeline.places().place("connectors", name), config, ends));
             }
         });
         return sources;
     }
 
     /** Returns the topics of a source with this config; none if they are not known before it runs. */
-    public static List<Topics> topicsOf(Map<String, String> source) {
-        return Writer.topicsOf(Types.ofSource(source), source);
+    public static List<Topics> topicsOf(Map<String, String> source, Ends ends) {
+        return Writer.topicsOf(ends.source(source), source);
     }
 
     private Pipeline withRetention() {
@@ -145,37 +156,50 @@ public final class ShortForm {
             readers.add(subscription);
             addSink(sink, subscription, finite);
         }
-        DatabaseCopies.addTo(
-                sourceEnds(),
-                sinks.stream()
-                        .map(sink -> new DatabaseCopies.End(
-                                sink.draft(), sink.subscription().topics()))
-                        .toList(),
-                written -> wiring.mayBeRead(written, others));
+        adapt(written -> wiring.mayBeRead(written, others));
         sources.forEach(source -> wiring.requireRead(source.writer(), readers));
         sources.forEach(source -> retention.addTo(source.draft(), source.writer(), source.type()));
         sources.forEach(
                 source -> division.divideSource(source.source(), source.type(), source.draft(), source.writer()));
-        sinks.forEach(sink -> division.divideSink(sink.draft(), sink.type(), sink.subscription()));
+        sinks.forEach(sink -> division.divideSink(sink.draft(), sink.subscription()));
         drafts.forEach(converters::addTo);
         return assemble(finite, jobs());
     }
 
-    private List<DatabaseCopies.End> sourceEnds() {
-        return sources.stream()
-                .map(source ->
-                        new DatabaseCopies.End(source.draft(), source.writer().known()))
-                .toList();
+    /** Tells each end what those on the other side of its topics can do. */
+    private void adapt(Predicate<Topics> hasOtherReaders) {
+        List<Draft> writers = sources.stream().map(SourcePart::draft).toList();
+        List<Draft> readers = sinks.stream().map(SinkPart::draft).toList();
+        readers.forEach(sink -> sink.end().adapt(sink, PeerTraits.writers(sink, writers)));
+        for (SourcePart source : sources) {
+            List<Topics> written = source.writer().known();
+            Peers peers =
+                    PeerTraits.readers(source.draft(), readers, written.stream().anyMatch(hasOtherReaders));
+            if (retention.takeRepeats(source.writer())) { // Jobs that read tables do so too.
+                peers.all().add(Trait.TAKES_REPEATS);
+            }
+            Stream.concat(readers.stream().map(Draft::config), pipeline.connectors().values().stream())
+                    .filter(sink ->
+                            Part.isSink(sink) && written.stream().anyMatch(Subscription.in(sink, written)::reads))
+                    .forEach(sink -> peers.any().addAll(ends.sink(sink).traits(sink)));
+            source.type().adapt(source.draft(), peers);
+        }
     }
 
     private void addSource(Source source) {
-        SourceType type = Types.of(source);
-        Draft draft = draft(source.endpoint(), type.connectorClass());
-        Expressions.translate(source.asRead(), type, draft);
+        SourceEnd type = new EndChoice<>(ends, SourceEnd.class, source.endpoint())
+                .find(name -> ends.source(Map.of(ConnectorDefinition.CONNECTOR_CLASS, name)));
+        var draft = new Draft(source.endpoint(), type, pipeline);
+        drafts.add(draft);
+        if (source.mirror()) {
+            draft.hide("follow"); // Its connector reads once for each comparison.
+        }
+        Expressions.translate(source, type, draft);
         if (!source.mirror()) { // It would delete the last version of a row that is set aside.
             badRecords.addTo(draft, type);
         }
         Writer writer = Writer.ofSource(source.endpoint().place(), type, draft.config());
+        draft.setTopics(writer.known(), false);
         collisions.checkSource(writer);
         mirrors.addSource(source, draft, writer);
         jobOutputs.addSource(writer, source.mirror() ? RecordKeys.PRIMARY : type.recordKeys(draft.config()));
@@ -184,57 +208,57 @@ public final class ShortForm {
     }
 
     private void addSink(Sink sink, Subscription subscription, boolean finite) {
-        SinkType type = Types.of(sink);
-        Draft draft = draft(sink.endpoint(), type.connectorClass());
-        var input = new SinkType.Input(subscription.topics(), finite);
-        if (sink.table() != null && !input.isOneTopic()) {
+        SinkEnd type = new EndChoice<>(ends, SinkEnd.class, sink.endpoint()).find(Ends::foreignSink);
+        var draft = new Draft(sink.endpoint(), type, pipeline);
+        drafts.add(draft);
+        List<Topics> input = subscription.topics();
+        draft.setTopics(input, finite);
+        if (sink.table() != null && (input.size() != 1 || !input.get(0).isOne())) {
             throw sink.endpoint()
                     .at("table")
-                    .error("names one target, but the sink reads " + input.topics() + ": name one topic in from:");
+                    .error("names one target, but the sink reads " + input + ": name one topic in from:");
         }
         if (!Part.isSink(sink.endpoint().config())) {
             subscription.addTo(draft);
         }
-        type.translate(sink, input, draft);
-        collisions.checkSink(sink.endpoint().place(), type.files(input, draft));
+        type.configure(draft);
+        collisions.checkSink(sink.endpoint().place(), type.files(draft));
         Expressions.addTo(draft);
         jobOutputs.addTo(draft, sink.events(), type, subscription).forEach(retention::addReadAgain);
         boolean keepsLastRows = mirrors.addSink(draft, type, subscription);
-        if (!type.takesRepeats(draft)) {
+        if (!draft.has(Trait.TAKES_REPEATS)) {
             retention.addAppending(topic -> subscription.reads(topic) && !(keepsLastRows && mirrors.write(topic)));
         }
-        if (type.namesTargetsByTopic(sink)) {
-            Targets.addTo(draft, input.topics());
-        }
-        if (type.isOneFile(sink)) {
-            requireOnePartition(input.topics().get(0).start(), sink);
+        if (draft.has(Trait.ONE_FILE)) {
+            requireOnePartition(input.get(0).start(), sink);
+        } else if (type.takes("table") && sink.table() == null) {
+            Targets.addTo(draft, input);
         }
         draft.set("consumer.override.isolation.level", "read_committed");
         badRecords.addTo(draft, subscription);
-        converters.add(sink.endpoint().place(), input.topics());
-        sources.forEach(source -> connect(source, draft, type, input));
-        division.noteSink(draft, type, subscription, type.isOneFile(sink));
-        sinks.add(new SinkPart(type, draft, subscription));
+        converters.add(sink.endpoint().place(), input);
+        sources.forEach(source -> connect(source, draft));
+        division.noteSink(draft);
+        sinks.add(new SinkPart(draft, subscription));
     }
 
     /** Refuses a sink that writes to a source's input, and makes the source check the columns that the sink reads. */
-    private static void connect(SourcePart source, Draft sink, SinkType type, SinkType.Input input) {
-        List<Topics> written = source.writer().known();
-        List<Topics> own = input.topics().stream()
-                .filter(read -> written.stream().anyMatch(read::overlaps))
-                .toList();
-        Endpoint endpoint = sink.endpoint();
-        type.conflict(sink.config(), input, source.draft().config(), own).ifPresent(remedy -> {
-            throw endpoint.at(endpoint.url() == null ? "path" : "url")
-                    .error("the sink would write to the input of "
-                            + source.writer().place() + ": " + remedy);
+    private void connect(SourcePart source, Draft sink) {
+        ends.source(source.draft().config()).meet(source.draft(), sink).ifPresent(remedy -> {
+            throw sink.error(
+                    "path",
+                    "the sink would write to the input of {}: {}",
+                    source.writer().place(),
+                    remedy);
         });
-        type.prepareSource(sink.config(), input, source.draft());
+        List<Topics> written = source.writer().known();
         Endpoint origin = source.source().endpoint();
-        if (!written.isEmpty() && own.containsAll(written) && !origin.config().containsKey("transforms")) {
-            Expressions.columns(endpoint).forEach((column, place) -> {
+        if (!written.isEmpty()
+                && sink.topics().containsAll(written)
+                && !origin.config().containsKey("transforms")) {
+            Expressions.columns(sink.endpoint()).forEach((column, place) -> {
                 if (!origin.select().containsKey(column)) {
-                    source.type().requireColumn(column, place, source.draft());
+                    source.draft().requireColumn(column, place);
                 }
             });
         }
@@ -251,18 +275,6 @@ public final class ShortForm {
         if (topic != null) {
             topics.put(name, new Pipeline.Topic(1, topic.replicationFactor(), topic.config()));
         }
-    }
-
-    private Draft draft(Endpoint endpoint, String connectorClass) {
-        String directory = pipeline.variables().get("pipeline.dir");
-        var draft = new Draft(
-                endpoint,
-                PartNames.onWorkers(pipeline, endpoint.name()),
-                directory == null ? pipeline.directory() : Path.of(directory),
-                pipeline.variables().get("data.dir"));
-        draft.set("connector.class", connectorClass, endpoint.at("type"));
-        drafts.add(draft);
-        return draft;
     }
 
     /** Returns all writers, and declares the known topics of sources and jobs, so that an empty input has its topic. */
@@ -284,7 +296,7 @@ public final class ShortForm {
         }
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
-                SourceType type = Types.ofSource(config);
+                SourceEnd type = ends.source(config);
                 Writer writer = Writer.ofSource(pipeline.places().place("connectors", name), type, config);
                 writers.add(writer);
                 retention.addSource(writer, type, config);
@@ -303,21 +315,17 @@ public final class ShortForm {
         if (pipeline.places().has("finite") || sources.isEmpty()) {
             return pipeline.finite();
         }
-        return sources.stream()
-                        .noneMatch(source -> source.source().mirror()
-                                ? source.source().follows()
-                                : source.type()
-                                        .follows(source.source(), source.draft().config()))
+        return sources.stream().noneMatch(SourcePart::follows)
                 && pipeline.connectors().values().stream()
-                        .allMatch(config ->
-                                Part.isSink(config) || Types.ofSource(config).ends(config));
+                        .allMatch(config -> Part.isSink(config)
+                                || ends.source(config).traits(config).contains(Trait.FINITE));
     }
 
     private Map<String, Pipeline.Job> jobs() {
         Map<String, Pipeline.Job> jobs = new LinkedHashMap<>();
         pipeline.jobs().forEach((name, job) -> {
             Map<String, String> config = new HashMap<>(job.config());
-            addJobDefaults(config);
+            addJobDefaults(config, badRecords);
             Format format = converters.ofJob(pipeline.places().place("jobs", name));
             if (format != converters.ofPipeline()) {
                 config.putIfAbsent("format", format.text());
@@ -327,7 +335,7 @@ public final class ShortForm {
         return jobs;
     }
 
-    private void addJobDefaults(Map<String, String> config) {
+    private static void addJobDefaults(Map<String, String> config, BadRecords badRecords) {
         config.putIfAbsent("processing.guarantee", "exactly_once_v2");
         badRecords.addTo(config);
     }

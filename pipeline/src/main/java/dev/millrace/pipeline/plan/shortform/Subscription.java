@@ -2,8 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,8 +1,7 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

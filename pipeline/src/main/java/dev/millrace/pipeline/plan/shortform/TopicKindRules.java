@@ -5,11 +5,10 @@ import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.pipeline.plan.shortform.type.Draft;
-import dev.millrace.pipeline.plan.shortform.type.RecordKeys;
-import dev.millrace.pipeline.plan.shortform.type.SourceType;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,10 +63,10 @@ final class TopicKindRules {
         }
     }
 
-    void addSource(Writer writer, SourceType type, Map<String, String> config) {
+    void addSource(Writer writer, SourceEnd type, Map<String, String> config) {
         RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
-        if (Mirror.isEnabled(config) && config.containsKey("connection.url")) {
+        if (Mirror.isEnabled(config) && config.containsKey(type.urlSetting())) {
             mirrored.addAll(writer.known());
         }
     }
@@ -156,14 +155,13 @@ final class TopicKindRules {
                 .reduce(TopicKind::and);
     }
 
-    /**
-     * Tells a source whether it may repeat rows. Has it create those of its topics that the pipeline can't declare: a cluster may
-     * create none by itself.
-     */
-    void addTo(Draft source, Writer writer, SourceType type) {
-        if (writer.topics() != null && writer.known().stream().noneMatch(this::countsEachRecord)) {
-            type.allowRepeats(source);
-        }
+    /** Returns whether all readers of a source keep one row for each key. */
+    boolean takeRepeats(Writer source) {
+        return source.topics() != null && source.known().stream().noneMatch(this::countsEachRecord);
+    }
+
+    /** Has a source create those of its topics that the pipeline can't declare: a cluster may create none by itself. */
+    void addTo(Draft source, Writer writer, SourceEnd type) {
         if (writer.topics() != null && writer.known().stream().allMatch(Topics::isOne)) {
             return;
         }

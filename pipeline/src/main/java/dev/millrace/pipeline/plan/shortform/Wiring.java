@@ -6,7 +6,7 @@ import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class DatabasesTest {
         Pipeline pipeline = PipelineFile.read(typed, List.of())
                 .resolve(Map.of(), Map.of("pipeline.dir", "/p", "data.dir", "/p/data/p"));
 
-        assertThat(ShortForm.expand(pipeline, Map.of())
+        assertThat(ShortForm.expand(pipeline, Bundled.ENDS, Map.of())
                         .connectors()
                         .get("p-copy")
                         .get("connection.validate"))
@@ -118,9 +119,7 @@ class DatabasesTest {
         Path file = Files.writeString(folder.resolve(PipelineFile.NAME), yaml);
         Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
 
-        assertThat(ZeroDates.complete(typed, ShortForm.expand(typed, Map.of()))
-                        .connectors()
-                        .get("p-shop"))
+        assertThat(ShortForm.expand(typed, Bundled.ENDS, Map.of()).connectors().get("p-shop"))
                 .containsEntry("timestamp.granularity", granularity);
     }
 }

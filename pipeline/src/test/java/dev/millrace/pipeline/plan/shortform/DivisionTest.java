@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.Pipeline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class DivisionTest {
                 .containsEntry("tasks.max", "4")
                 .containsEntry("table.shared", "true")
                 .containsEntry("topic.creation.default.partitions", "4");
-        assertThat(Claims.dividedPrefixes(pipeline)).containsExactly("shop.*");
+        assertThat(Claims.dividedPrefixes(pipeline, Bundled.ENDS)).containsExactly("shop.*");
     }
 
     @Test

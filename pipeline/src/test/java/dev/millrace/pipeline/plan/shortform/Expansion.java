@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.plan.shortform;
 
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.graph.JobTopics;
@@ -54,6 +55,6 @@ final class Expansion {
         Pipeline typed = PipelineFile.read(file, List.of()).resolve(Map.of(), Map.of("pipeline.dir", "/p"));
         Map<String, JobTopics> jobs = new HashMap<>(known);
         jobs.keySet().retainAll(typed.jobs().keySet());
-        return ShortForm.expand(typed, jobs);
+        return ShortForm.expand(typed, Bundled.ENDS, jobs);
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.pipeline.plan.shortform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.pipeline.Bundled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,9 +20,9 @@ class FoundTablesTest {
                         sources: {a: {url: 'jdbc:h2:a'}, b: {url: 'jdbc:h2:b'}}
                         sinks: {copy: {url: 'jdbc:h2:c'}}""").connectors();
 
-        assertThat(FoundTables.clashes(configs, source -> List.of("a.orders", "b.items")))
+        assertThat(new FoundTables(Bundled.ENDS).clashes(configs, source -> List.of("a.orders", "b.items")))
                 .isEmpty();
-        assertThat(FoundTables.clashes(configs, source -> List.of("a.orders", "b.orders")))
+        assertThat(new FoundTables(Bundled.ENDS).clashes(configs, source -> List.of("a.orders", "b.orders")))
                 .extracting(Problem::message)
                 .singleElement()
                 .asString()

@@ -1,21 +1,18 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclarationReader;
 import dev.millrace.server.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.commons.cli.Option;
 
 /** The argument {@code PATH} with the option {@code --set}: a connector file, a folder of them, or a pipeline. */
 public final class DeclarationArgument {
     public static final String HELP =
             " PATH is a connector file (JSON or properties), a folder of them, or a pipeline.";
-
-    private static final Pattern DATA_FILE =
-            Pattern.compile("(?i)\\.(csv|tsv|psv|tab|txt|jsonl|ndjson|parquet)(\\.gz|\\.zst)?$");
 
     private DeclarationArgument() {}
 
@@ -54,7 +51,8 @@ public final class DeclarationArgument {
         Declaration declaration = reader(invocation, given).read(path);
         if (declaration.kind() == Declaration.Kind.FILE
                 && !declaration.errors().isEmpty()
-                && DATA_FILE.matcher(path.toString()).find()) {
+                && !path.toString().endsWith(".json")
+                && LocalPlugins.ends(List.of()).types().anyMatch(type -> type.isFile(path.toString()))) {
             throw new UserError(path + " holds data, but this command takes a connector file, a folder of them, or a"
                     + " pipeline: millrace preview shows its rows, and millrace copy copies them");
         }

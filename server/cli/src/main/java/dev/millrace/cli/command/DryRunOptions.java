@@ -1,15 +1,14 @@
 package dev.millrace.cli.command;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.RunDescriptions;
-import dev.millrace.connect.plugin.Plugins;
-import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.plan.Planner;
-import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -24,8 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
-import org.jspecify.annotations.Nullable;
 
 /** The options of commands that run a connector's stages in this process. */
 public final class DryRunOptions {
@@ -53,7 +52,7 @@ public final class DryRunOptions {
     public static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
         Declaration declaration = DeclarationArgument.read(
                 invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
-        return Planner.plan(declaration, job -> false, descriptions(invocation, declaration))
+        return Planner.plan(declaration, ends(invocation), job -> false, descriptions(invocation, declaration))
                 .connectors();
     }
 
@@ -75,28 +74,28 @@ public final class DryRunOptions {
                 declaration, MillraceServer.workerConfig(ServerConfig.of(settings, Map.of()), "127.0.0.1:0"));
     }
 
-    /** The plugins load for the first query, and stay open until the command ends. */
     private static Descriptions descriptions(Declaration declaration, WorkerConfig worker) {
-        return new Descriptions() {
-            private @Nullable Plugins plugins;
+        return request -> WorkerDescriptions.ask(
+                worker, LocalPlugins.of(worker), request, RunDescriptions.offsetsOfRuns(declaration));
+    }
 
-            @Override
-            public List<DescribedTopic> of(Request request) {
-                if (plugins == null) {
-                    plugins = ConnectWorker.discoverPlugins(worker);
-                }
-                return WorkerDescriptions.ask(worker, plugins, request, RunDescriptions.offsetsOfRuns(declaration));
-            }
-        };
+    /** Returns the ends of the options' worker. A command without these options has the program's own. */
+    public static Ends ends(Invocation invocation) throws UsageException {
+        boolean hasOptions = Stream.of("plugin-path", "config", "override").anyMatch(invocation::has);
+        return LocalPlugins.ends(hasOptions ? worker(invocation).pluginPath() : List.of());
+    }
+
+    private static DryRun open(WorkerConfig worker) {
+        return new DryRun(worker, LocalPlugins.of(worker));
     }
 
     public static DryRun open(Invocation invocation) throws UsageException {
-        return new DryRun(worker(invocation));
+        return open(worker(invocation));
     }
 
     /** Opens a run that waits no longer than this for the description of a source. */
     public static DryRun open(Invocation invocation, Duration timeout) throws UsageException {
-        return new DryRun(worker(
+        return open(worker(
                 invocation, List.of(ServerConfig.CONNECT_PREFIX + "plugin.call.timeout.ms=" + timeout.toMillis())));
     }
 

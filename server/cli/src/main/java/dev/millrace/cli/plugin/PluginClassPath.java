@@ -8,10 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Creates class loaders for the libraries in plugin folders, after the program's own classes. Stateless. */
-public final class PluginClassPath {
+final class PluginClassPath {
 
     private PluginClassPath() {}
 
@@ -25,14 +24,6 @@ public final class PluginClassPath {
             paths.add(entry);
         }
         return JobClassLoader.of(paths);
-    }
-
-    /** Returns one loader for all plugins on a plugin path. */
-    public static URLClassLoader plugins(String pluginPath) {
-        return loader(Stream.of(pluginPath.split(","))
-                .filter(entry -> !entry.isBlank())
-                .flatMap(entry -> children(Path.of(entry.strip()), "*").stream())
-                .toList());
     }
 
     private static List<Path> children(Path folder, String glob) {

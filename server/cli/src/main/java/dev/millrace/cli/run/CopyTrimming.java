@@ -1,10 +1,12 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.expiry.Trimming;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.Plan;
-import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
+import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.end.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,11 +51,12 @@ public final class CopyTrimming implements RunStep {
     @Override
     public void onDeployed(RunningWorker worker, Plan plan) {
         Collection<Map<String, String>> parts = plan.configs().values();
-        if (isWithinOneFile(parts)) {
+        if (isWithinOneFile(parts, plan.ends())) {
             return;
         }
-        boolean writesWholeFiles = parts.stream().anyMatch(Part::writesWholeFiles);
-        if (writesWholeFiles && readsAgain(parts) && begins && trimming == null) {
+        boolean writesWholeFiles =
+                parts.stream().anyMatch(part -> worker.plugins().has(part, Trait.WHOLE_FILES));
+        if (writesWholeFiles && readsAgain(parts, plan.ends()) && begins && trimming == null) {
             note("");
         }
         trimming = Trimming.of(
@@ -61,16 +64,19 @@ public final class CopyTrimming implements RunStep {
     }
 
     /** A source that waits in the middle of a table keeps its lock on the database's file, and so its sink from writing. */
-    static boolean isWithinOneFile(Collection<Map<String, String>> parts) {
+    static boolean isWithinOneFile(Collection<Map<String, String>> parts, Ends ends) {
         List<String> files = parts.stream()
-                .flatMap(config -> Stream.ofNullable(EmbeddedUrl.of(config.getOrDefault("connection.url", ""))))
-                .map(EmbeddedUrl::file)
+                .flatMap(part -> Stream.ofNullable(
+                        part.get((Part.isSink(part) ? ends.sink(part) : ends.source(part)).urlSetting())))
+                .flatMap(url -> ends.embedded(url, Path.of("")).stream())
+                .map(EndType.Embedded::name)
                 .toList();
         return Set.copyOf(files).size() < files.size();
     }
 
-    static boolean readsAgain(Collection<Map<String, String>> parts) {
-        return parts.stream().noneMatch(Part::removesFiles);
+    static boolean readsAgain(Collection<Map<String, String>> parts, Ends ends) {
+        return parts.stream()
+                .noneMatch(part -> ends.source(part).obstacleToReload(part).isPresent());
     }
 
     @Override

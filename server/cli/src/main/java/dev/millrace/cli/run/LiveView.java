@@ -38,8 +38,8 @@ final class LiveView {
             for (DeclaredConnector connector : part.connectors()) {
                 Map<String, String> config = connector.config();
                 if (view.intervalMs() != null && Part.isSink(config) && view.sharesDatabaseWith(config)) {
-                    var database = new QueryView(loaders.apply(config));
-                    views.add(new LiveView(view.title(), connector.label(), view.intervalMs(), () -> database.rows(view)
+                    QueryView database = QueryView.of(view, part, loaders);
+                    views.add(new LiveView(view.title(), connector.label(), view.intervalMs(), () -> database.rows()
                             .orElse("")));
                     break;
                 }

@@ -2,6 +2,7 @@ package dev.millrace.cli.run;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.declaration.Pipeline;
@@ -31,8 +32,9 @@ record PipelinePart(Plan plan, Set<String> only) {
      *
      * @throws UserError for a name that the pipeline does not have
      */
-    static PipelinePart of(Pipeline whole, Set<String> only, Descriptions descriptions) {
-        Plan plan = Planner.plan(Declaration.of(whole), job -> only.isEmpty() || only.contains(job), descriptions);
+    static PipelinePart of(Pipeline whole, Ends ends, Set<String> only, Descriptions descriptions) {
+        Plan plan =
+                Planner.plan(Declaration.of(whole), ends, job -> only.isEmpty() || only.contains(job), descriptions);
         List<String> connectors = plan.declaration().connectors().stream()
                 .map(DeclaredConnector::label)
                 .toList();

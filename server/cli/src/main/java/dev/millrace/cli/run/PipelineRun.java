@@ -1,8 +1,11 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
@@ -20,6 +23,7 @@ import dev.millrace.server.logging.Logs;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -33,14 +37,13 @@ import org.jspecify.annotations.Nullable;
  * processed or it is stopped. The server has no broker if the user names a cluster. Errors in the pipeline are found before
  * anything is started or created.
  */
-public final class PipelineRun implements AutoCloseable {
+public final class PipelineRun {
     private final RunOptions options;
 
     /** Null for a broker in this process. */
     private final @Nullable BrokerAccess cluster;
 
     private final Console console;
-    private final RunClasses classes;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final long startedMs = System.currentTimeMillis();
@@ -70,19 +73,10 @@ public final class PipelineRun implements AutoCloseable {
     private record Kept(RunStorage storage, DataDirectory folder, String consoleAddress) {}
 
     public PipelineRun(RunOptions options, PrintWriter out, boolean terminal) {
-        this(options, new Console(out, terminal), new RunClasses());
-    }
 
-    private PipelineRun(RunOptions options, Console console, RunClasses classes) {
         this.options = options;
         this.cluster = RunServerConfig.access(options);
-        this.console = console;
-        this.classes = classes;
-    }
-
-    /** Returns a later run with the same plugins, which stay open until this one is closed. */
-    public PipelineRun next(RunOptions later) {
-        return new PipelineRun(later, console, classes);
+        this.console = new Console(out, terminal);
     }
 
     /** Changes each line that the run prints, for a user who has not written its file. */
@@ -155,12 +149,6 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
-    /** Releases the jars of the plugins, after the run. */
-    @Override
-    public void close() {
-        classes.close();
-    }
-
     private RunReport runAndNotify() throws InterruptedException {
         RunReport report = null;
         try {
@@ -189,9 +177,9 @@ public final class PipelineRun implements AutoCloseable {
         Path data = file.data();
         Pipeline declared = file.resolve();
         try (var server = new PendingServer(RunServerConfig.withoutWorker(options, data))) {
-            classes.preload(file, declared);
-            var descriptions = new RunDescriptions(file, classes);
-            PipelinePart planned = PipelinePart.of(declared, options.only(), descriptions);
+            var descriptions = new RunDescriptions(file);
+            Ends ends = LocalPlugins.preload(descriptions.worker(Map.of()), declared);
+            PipelinePart planned = PipelinePart.of(declared, ends, options.only(), descriptions);
             boolean untilDone = options.untilDone() == null
                     ? planned.whole().finite() && planned.holdsAllSources()
                     : options.untilDone();
@@ -205,7 +193,7 @@ public final class PipelineRun implements AutoCloseable {
 
             WorkerConfig worker =
                     MillraceServer.workerConfig(config, cluster == null ? "127.0.0.1:0" : cluster.bootstrapServers());
-            Plugins plugins = classes.plugins(worker);
+            Plugins plugins = LocalPlugins.of(worker);
             notifier = notifier(declared, worker, plugins);
             List<Problem> deferred =
                     RunCheck.before(part, worker, plugins, console, DataDirectory.isOfRun(data), descriptions);
@@ -217,14 +205,16 @@ public final class PipelineRun implements AutoCloseable {
             RunReport report = inFolder(
                     data,
                     part,
-                    () -> PipelinePart.of(declared, options.only(), descriptions)
+                    () -> PipelinePart.of(declared, ends, options.only(), descriptions)
                             .forRun(untilDone),
                     descriptions,
                     () -> server.start(config, plugins),
                     untilDone);
             // The sink has released an embedded database by now, or shares its driver with the queries.
-            return Summary.addTo(
-                    report, part.whole(), view -> new QueryView(classes.drivers(view, part, worker)).render(view));
+            var configured = new ConfiguredPlugins(worker, plugins);
+            return Summary.addTo(report, part.whole(), view -> QueryView.of(
+                            view, part, user -> configured.connector(user).loader())
+                    .render());
         }
     }
 

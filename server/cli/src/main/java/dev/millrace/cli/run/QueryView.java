@@ -2,29 +2,38 @@ package dev.millrace.cli.run;
 
 import dev.millrace.cli.TextTable;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.show.Rows;
 import dev.millrace.pipeline.show.ViewQuery;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Prints the rows of a query as a table. JDBC drivers come from the connectors' plugin folders. */
-final class QueryView {
+record QueryView(ViewQuery query) {
 
     private static final int ROWS_MAX = 50;
 
-    private final ClassLoader drivers;
-
-    QueryView(ClassLoader drivers) {
-        this.drivers = drivers;
+    /** @param loaders returns the class loader of a connector */
+    static QueryView of(Pipeline.View view, PipelinePart part, Function<Map<String, String>, ClassLoader> loaders) {
+        List<ClassLoader> users = part.configs().values().stream()
+                .filter(view::sharesDatabaseWith)
+                .sorted(Comparator.comparing(Part::isSink).reversed())
+                .map(loaders)
+                .toList();
+        return new QueryView(new ViewQuery(view, part.plan().ends(), users));
     }
 
-    String render(Pipeline.View view) {
-        return rows(view).orElseGet(() -> "  nothing: " + new ViewQuery(view, drivers).missingTable() + "\n");
+    String render() {
+        return rows().orElseGet(() -> "  nothing: " + query.missingTable() + "\n");
     }
 
     /** Returns nothing while a table of the query does not exist. */
-    Optional<String> rows(Pipeline.View view) {
-        return new ViewQuery(view, drivers).rows(ROWS_MAX).map(QueryView::table);
+    Optional<String> rows() {
+        return query.rows(ROWS_MAX).map(QueryView::table);
     }
 
     private static String table(Rows rows) {

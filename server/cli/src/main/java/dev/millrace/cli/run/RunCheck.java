@@ -40,8 +40,8 @@ final class RunCheck {
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            List<Problem> problems =
-                    ConnectorCheck.beforeRun(worker, plugins, configs, FoundTables::clashes, descriptions::offsetsOf);
+            List<Problem> problems = ConnectorCheck.beforeRun(
+                    worker, plugins, configs, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
             report(part.whole().warnings(), part.plan().connectors(), console);
             return problems.stream().filter(isDeferred).toList();

@@ -3,6 +3,8 @@ package dev.millrace.cli.run;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.plugin.LocalPlugins;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
@@ -39,7 +41,7 @@ public final class RunData implements AutoCloseable {
     private final PipelinePart part;
     private final @Nullable BrokerAccess cluster;
     private final Console console;
-    private final RunClasses classes = new RunClasses();
+
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable DataDirectory folder;
@@ -56,8 +58,10 @@ public final class RunData implements AutoCloseable {
         if (!DataDirectory.isOfRun(file.data())) {
             throw noData();
         }
-        this.descriptions = new RunDescriptions(file, classes);
-        this.part = PipelinePart.of(file.resolve(), Set.of(), descriptions).forRun(true);
+        this.descriptions = new RunDescriptions(file);
+        Ends ends = LocalPlugins.ends(descriptions.worker(Map.of()).pluginPath());
+        this.part =
+                PipelinePart.of(file.resolve(), ends, Set.of(), descriptions).forRun(true);
         this.cluster = RunServerConfig.access(options);
         this.console = console;
     }
@@ -120,7 +124,7 @@ public final class RunData implements AutoCloseable {
         console.line("data in " + file.data());
         MillraceServer server;
         try (var pending = new PendingServer(RunServerConfig.withoutWorker(file.options(), file.data()))) {
-            Plugins plugins = classes.plugins(worker);
+            Plugins plugins = LocalPlugins.of(worker);
             if (request.action() == Action.RELOAD || request.action() == Action.RECOMPUTE) {
                 locked.requireFormat(part.whole().format());
                 RunCheck.before(part, worker, plugins, console, true, descriptions);
@@ -240,8 +244,7 @@ public final class RunData implements AutoCloseable {
 
     @Override
     public void close() {
-        try (classes;
-                DataDirectory locked = folder) {
+        try (DataDirectory locked = folder) {
             closeServer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,18 +1,19 @@
 package dev.millrace.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.job.SilentLoggers;
-import dev.millrace.pipeline.plan.shortform.QuerySource;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import java.io.IOException;
@@ -70,25 +71,22 @@ public final class RunDescriptions implements Descriptions {
     private static final long KEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RunFile file;
-    private final RunClasses classes;
     private final Kept kept = Kept.empty();
     private final Set<Request> ofFiles = new HashSet<>();
     private boolean tasksRun;
     private long keptAtNs = System.nanoTime();
 
-    RunDescriptions(RunFile file, RunClasses classes) {
+    RunDescriptions(RunFile file) {
         this.file = file;
-        this.classes = classes;
     }
 
     @Override
     public List<DescribedTopic> of(Request request) {
-        WorkerConfig worker = MillraceServer.workerConfig(
-                RunServerConfig.toDescribe(file.options(), file.data(), request.config()), "127.0.0.1:0");
+        WorkerConfig worker = worker(request.config());
         List<DescribedTopic> topics;
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = tasksRun ? new SilentLoggers() : new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            topics = WorkerDescriptions.ask(worker, classes.plugins(worker), request, this::offsetsOf);
+            topics = WorkerDescriptions.ask(worker, LocalPlugins.of(worker), request, this::offsetsOf);
             topics = topics.isEmpty() ? lastAnswer(request) : topics;
         } catch (KafkaException e) {
             topics = lastAnswer(request);
@@ -97,10 +95,21 @@ public final class RunDescriptions implements Descriptions {
             }
         }
         kept.answers().put(request.toString(), topics);
-        if (QuerySource.readsFiles(request.config()) && !topics.isEmpty()) {
+        if (LocalPlugins.of(worker)
+                        .ends()
+                        .source(request.config())
+                        .traits(request.config())
+                        .contains(Trait.FILES)
+                && !topics.isEmpty()) {
             ofFiles.add(request);
         }
         return topics;
+    }
+
+    /** Returns the settings with which the run's worker would describe a source. */
+    WorkerConfig worker(Map<String, String> source) {
+        return MillraceServer.workerConfig(
+                RunServerConfig.toDescribe(file.options(), file.data(), source), "127.0.0.1:0");
     }
 
     /** Asks the sources of files again, and returns whether one has other columns or types than at the last time. */

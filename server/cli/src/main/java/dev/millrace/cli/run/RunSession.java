@@ -19,7 +19,6 @@ import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.operate.rewind.Sweeper;
 import dev.millrace.pipeline.operate.runner.HeldParts;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
-import dev.millrace.pipeline.plan.shortform.type.Topics;
 import dev.millrace.pipeline.report.DeadLetters;
 import dev.millrace.pipeline.report.FailureLine;
 import dev.millrace.pipeline.report.Finding;
@@ -29,6 +28,7 @@ import dev.millrace.pipeline.rollout.OwnWorkerRollout;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.connect.verify.FormerRows;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import java.util.List;
@@ -111,7 +111,8 @@ final class RunSession {
 
     /** A mirror deletes only the rows that its topics have. */
     private void warnOfTrimmedRows(String mirror) {
-        List<Topics> written = ShortForm.topicsOf(part.configs().getOrDefault(mirror, Map.of()));
+        List<Topics> written = ShortForm.topicsOf(
+                part.configs().getOrDefault(mirror, Map.of()), part.plan().ends());
         if (!server.connectWorker()
                 .worker()
                 .cluster()
@@ -234,7 +235,7 @@ final class RunSession {
             });
             if (!untilDone) {
                 sweeper.start();
-                watch.untilStopped(renewal);
+                watch.untilStopped(renewal, part.plan().ends());
                 descriptions.keepTopics(worker, true);
                 return Outcome.stopped(progress.get());
             }

@@ -1,5 +1,6 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.End;
@@ -90,7 +91,7 @@ final class RunWatch {
         return Optional.empty();
     }
 
-    void untilStopped(Renewal renewal) throws InterruptedException {
+    void untilStopped(Renewal renewal, Ends ends) throws InterruptedException {
         boolean topicsChecked = false;
         Progress last = null;
         int quietTicks = 0;
@@ -102,7 +103,7 @@ final class RunWatch {
             last = progress;
             if (!topicsChecked && display.showsWarnings(nowMs)) {
                 topicsChecked = true;
-                warnOfMissingTopics(progress);
+                warnOfMissingTopics(progress, ends);
             }
         } while (!stop.await(quietTicks == QUIET_TICKS ? IDLE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
     }
@@ -121,10 +122,10 @@ final class RunWatch {
     }
 
     /** A run without an end has no last check that would find a misspelt topic. */
-    private void warnOfMissingTopics(Progress progress) {
+    private void warnOfMissingTopics(Progress progress, Ends ends) {
         try {
             new Audit(progress)
-                    .missingTopics(backlog.topics()).stream()
+                    .missingTopics(backlog.topics(), ends).stream()
                             .filter(Finding::fails)
                             .forEach(finding -> display.warn(finding.text()));
         } catch (RetriableException e) {

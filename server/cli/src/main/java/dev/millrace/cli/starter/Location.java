@@ -1,16 +1,14 @@
 package dev.millrace.cli.starter;
 
-import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
-import dev.millrace.pipeline.plan.shortform.type.FileFormat;
+import dev.millrace.connect.plugin.Ends;
+import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,68 +19,59 @@ import org.jspecify.annotations.Nullable;
  * @param database the file of an embedded database; null for other data
  */
 public record Location(
-        String value, boolean isUrl, @Nullable Path database) {
-
-    private static final Pattern URL = Pattern.compile("(?is)jdbc:.*|[a-z][a-z0-9]+://.*");
-    private static final Pattern DATABASE_FILE = Pattern.compile("(?is).*\\.(db|sqlite|sqlite3)");
-    private static final Pattern DATA_FILE = Pattern.compile(
-            "(?is).*\\.(csv|tsv|psv|tab|jsonl|ndjson|parquet|xlsx?|ods)(\\.gz|\\.zst)?|.*\\.(txt|json)\\.(gz|zst)");
+        String value, boolean isUrl, @Nullable Path database, Ends ends) {
 
     private static final int NAME_CHARS_MAX = 60;
 
     /** Reads an argument. Relative paths begin in a folder. */
-    public static Location of(String argument, Path folder) {
-        EmbeddedUrl database = EmbeddedUrl.of(argument);
-        if (database != null) {
-            return embedded(database, folder);
+    public static Location of(String argument, Path folder, Ends ends) {
+        try {
+            boolean isUrl = ends.isUrl(argument);
+            String value =
+                    isUrl ? argument : folder.resolve(argument).normalize().toString();
+            return ends.embedded(argument, folder)
+                    .map(database -> new Location(database.url(), true, database.file(), ends))
+                    .orElse(new Location(value, isUrl, null, ends));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
         }
-        if (URL.matcher(argument).matches()) {
-            return new Location(argument, true, null);
-        }
-        return DATABASE_FILE.matcher(argument).matches()
-                ? embedded(EmbeddedUrl.ofFile(argument), folder)
-                : new Location(folder.resolve(argument).normalize().toString(), false, null);
-    }
-
-    private static Location embedded(EmbeddedUrl typed, Path folder) {
-        EmbeddedUrl url = typed.withFile(
-                typed.spelling(folder).resolve(typed.file()).normalize().toString());
-        if (url.file().indexOf(url.separator()) >= 0) {
-            throw new UserError(url.file() + ": a database's path can't have a '" + url.separator()
-                    + "': rename the file or folder");
-        }
-        return new Location(url.text(), true, url.path());
     }
 
     /** Returns whether an argument can only mean data, and no file of settings. */
-    public static boolean looksLikeData(String argument) {
-        return URL.matcher(argument).matches()
-                || DATABASE_FILE.matcher(argument).matches()
-                || DATA_FILE.matcher(argument).matches()
+    public static boolean looksLikeData(String argument, Ends ends) {
+        return ends.isUrl(argument)
+                || (ends.types().anyMatch(type -> type.isFile(argument)) && !argument.matches("(?is).*\\.(txt|json)"))
+                || ends.correction(argument).isPresent() // As for a database's file, which a pipeline names by its URL.
                 || (argument.contains("*") && !Files.exists(Path.of(argument)));
     }
 
     /** Returns whether this is a file, which holds one table. */
     public boolean isOneFile() {
-        return isFiles() && (DATA_FILE.matcher(value).matches() || value.endsWith(".txt") || value.endsWith(".json"));
+        return formats().anyMatch(type -> type.isFile(value));
     }
 
     /** Returns whether this is a file, a glob or a folder, on a disk or in a bucket. */
     public boolean isFiles() {
-        return !isUrl || value.matches("(?is)s3://.*");
+        return formats().findAny().isPresent();
     }
 
-    /** Returns the type of the files in a local folder; null for other data, and if it has CSV files, which are the default. */
+    /** Returns the types of files that this location may have, the default first. */
+    private Stream<EndType> formats() {
+        return ends.types()
+                .filter(type -> !type.suffixes().isEmpty() && (!isUrl || type.takesUrl(value)))
+                .sorted(Comparator.comparing(type -> !type.suffixes().contains("")));
+    }
+
+    /** Returns the type of the files in a local folder; null for other data, and if its top level has files of the default type. */
     public @Nullable String typeOfFolder() throws IOException {
         if (isUrl || !Files.isDirectory(Path.of(value))) {
             return null;
         }
-        for (FileFormat format : List.of(FileFormat.CSV, FileFormat.PARQUET, FileFormat.JSONL)) {
-            try (Stream<Path> files =
-                    Files.walk(Path.of(value).toRealPath(), format == FileFormat.CSV ? 1 : Integer.MAX_VALUE)) {
-                if (files.skip(1)
-                        .anyMatch(file -> String.valueOf(file.getFileName()).matches(format.namesInFolder()))) {
-                    return format == FileFormat.CSV ? null : format.typeName();
+        for (EndType format : formats().toList()) {
+            boolean isDefault = format.suffixes().contains("");
+            try (Stream<Path> files = Files.walk(Path.of(value).toRealPath(), isDefault ? 1 : Integer.MAX_VALUE)) {
+                if (files.skip(1).anyMatch(file -> format.readsInFolder(String.valueOf(file.getFileName())))) {
+                    return isDefault ? null : format.name();
                 }
             } catch (UncheckedIOException e) {
                 throw new UserError(value + " can't be listed (" + e.getCause() + "): check its rights", e);

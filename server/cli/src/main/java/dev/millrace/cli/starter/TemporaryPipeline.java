@@ -1,5 +1,6 @@
 package dev.millrace.cli.starter;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.PipelineFile;
@@ -33,10 +34,10 @@ public final class TemporaryPipeline implements AutoCloseable {
     }
 
     /** @throws PipelineException with the argument that is wrong */
-    public Plan plan() {
+    public Plan plan(Ends ends) {
         try {
             return Planner.plan(
-                    Declaration.of(PipelineFile.read(file, List.of()).resolve(pipeline.passwords(), Map.of())));
+                    Declaration.of(PipelineFile.read(file, List.of()).resolve(pipeline.passwords(), Map.of())), ends);
         } catch (PipelineException e) {
             throw byArguments(e);
         }

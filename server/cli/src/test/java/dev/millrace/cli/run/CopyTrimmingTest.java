@@ -2,6 +2,7 @@ package dev.millrace.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,13 @@ class CopyTrimmingTest {
     }
 
     private static boolean readsAgain(String setting, String value) {
-        return CopyTrimming.readsAgain(List.of(Map.of(setting, value), Map.of("file.replace", "true")));
+        return CopyTrimming.readsAgain(
+                List.of(Map.of("connector.class", "CsvSource", setting, value), Map.of("file.replace", "true")),
+                LocalPlugins.ends(List.of()));
     }
 
     private static boolean isWithinOneFile(String from, String to) {
-        return CopyTrimming.isWithinOneFile(List.of(Map.of("connection.url", from), Map.of("connection.url", to)));
+        return CopyTrimming.isWithinOneFile(
+                List.of(Map.of("connection.url", from), Map.of("connection.url", to)), LocalPlugins.ends(List.of()));
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.show.Rows;
@@ -43,16 +44,15 @@ class QueryViewTest {
     @Test
     void names_the_tables_when_that_of_the_query_is_missing(@TempDir Path folder) throws SQLException {
         String url = "jdbc:sqlite:" + folder.resolve("a.db");
-        var view = new Pipeline.View("title", url, null, null, "SELECT * FROM sale", null);
-        var views = new QueryView(QueryViewTest.class.getClassLoader());
-        assertThat(views.render(view)).contains("no table was made");
+        var view = new QueryView(query(url, "SELECT * FROM sale"));
+        assertThat(view.render()).contains("no table was made");
 
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             statement.execute("CREATE TABLE sales (total INT)");
         }
 
-        assertThat(views.render(view)).contains("does not exist; the database has sales");
+        assertThat(view.render()).contains("does not exist; the database has sales");
     }
 
     @Test
@@ -83,22 +83,21 @@ class QueryViewTest {
 
     private static ViewQuery query(String url, String query) {
         return new ViewQuery(
-                new Pipeline.View("title", url, null, null, query, null), QueryViewTest.class.getClassLoader());
+                new Pipeline.View("title", url, null, null, query, null), LocalPlugins.ends(List.of()), List.of());
     }
 
     private static Optional<String> rowsInSqlite(String query) {
-        return new QueryView(QueryViewTest.class.getClassLoader())
-                .rows(new Pipeline.View("title", "jdbc:sqlite::memory:", null, null, query, null));
+        return new QueryView(query("jdbc:sqlite::memory:", query)).rows();
     }
 
     @Test
     void errors_name_the_database_without_its_password() {
-        var views = new QueryView(ClassLoader.getPlatformClassLoader());
+
         for (String url : List.of(
                 "jdbc:none://host/db;USER=sa;PASSWORD=secret",
                 "jdbc:none://host/db?password=secret",
                 "jdbc:none://sa:secret@host/db")) {
-            assertThatThrownBy(() -> views.render(new Pipeline.View("title", url, null, null, "select 1", null)))
+            assertThatThrownBy(() -> new QueryView(query(url, "select 1")).render())
                     .isInstanceOf(PipelineException.class)
                     .hasMessage("show: no JDBC driver on the plugin path takes jdbc:none://host/db");
         }

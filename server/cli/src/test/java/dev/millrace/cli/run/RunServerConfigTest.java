@@ -3,6 +3,7 @@ package dev.millrace.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.cli.access.BrokerAccess;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
@@ -40,7 +41,10 @@ class RunServerConfigTest {
                 List.of());
         var options = new RunOptions(Path.of("/p"), Map.of(), null, untilDone, null, false, List.of(), Set.of());
         return RunServerConfig.of(
-                        options, PipelinePart.of(pipeline, Set.of(), Descriptions.NONE), Path.of("/data"), untilDone)
+                        options,
+                        PipelinePart.of(pipeline, LocalPlugins.ends(List.of()), Set.of(), Descriptions.NONE),
+                        Path.of("/data"),
+                        untilDone)
                 .connect();
     }
 

@@ -2,11 +2,13 @@ package dev.millrace.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.pipeline.show.ViewQuery;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +65,7 @@ class SummaryTest {
                         "b:9092",
                         List.of()),
                 pipeline,
-                new QueryView(SummaryTest.class.getClassLoader())::render);
+                shown -> new QueryView(new ViewQuery(shown, LocalPlugins.ends(List.of()), List.of())).render());
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.millrace.cli.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ class ArgumentWordsTest {
             """)
     void names_arguments_and_options(String message, String worded) {
         var input = new GeneratedPipeline.Input(
-                Location.of("jdbc:h2:mem:a", Path.of("")),
+                Location.of("jdbc:h2:mem:a", Path.of(""), LocalPlugins.ends(List.of())),
                 GeneratedPipeline.Choices.NONE,
                 List.of(),
                 List.of(),

@@ -3,6 +3,7 @@ package dev.millrace.cli.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.starter.GeneratedPipeline.Input;
 import dev.millrace.cli.starter.GeneratedPipeline.Output;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
@@ -32,7 +33,7 @@ class GeneratedPipelineTest {
     private GeneratedPipeline copy(String from, String to, List<String> tables, String where, boolean follow) {
         return new GeneratedPipeline(
                 new Input(
-                        Location.of(from, folder),
+                        Location.of(from, folder, LocalPlugins.ends(List.of())),
                         GeneratedPipeline.Choices.NONE,
                         tables,
                         List.of(),
@@ -41,7 +42,11 @@ class GeneratedPipelineTest {
                         null,
                         false,
                         null),
-                new Output(Location.of(to, folder), GeneratedPipeline.Choices.NONE, null, null));
+                new Output(
+                        Location.of(to, folder, LocalPlugins.ends(List.of())),
+                        GeneratedPipeline.Choices.NONE,
+                        null,
+                        null));
     }
 
     private GeneratedPipeline copy(String from, String to) {
@@ -50,7 +55,7 @@ class GeneratedPipelineTest {
 
     private static List<Map<String, String>> configs(GeneratedPipeline pipeline) throws IOException {
         try (var file = new TemporaryPipeline(pipeline, "FROM")) {
-            return file.plan().connectors().stream()
+            return file.plan(LocalPlugins.ends(List.of())).connectors().stream()
                     .map(DeclaredConnector::config)
                     .toList();
         }
@@ -108,7 +113,8 @@ class GeneratedPipelineTest {
         "注文.csv, data"
     })
     void a_source_is_named_after_its_files(String path, String name) {
-        assertThat(Location.of(path, folder).sourceName()).isEqualTo(name);
+        assertThat(Location.of(path, folder, LocalPlugins.ends(List.of())).sourceName())
+                .isEqualTo(name);
     }
 
     @ParameterizedTest
@@ -129,7 +135,8 @@ class GeneratedPipelineTest {
         "jdbc:sqlite::memory:, jdbc:sqlite::memory:"
     })
     void the_file_of_a_database_is_relative_to_the_working_folder(String argument, String url) {
-        assertThat(Location.of(argument, folder).value()).isEqualTo(url.replace("HERE", folder.toString()));
+        assertThat(Location.of(argument, folder, LocalPlugins.ends(List.of())).value())
+                .isEqualTo(url.replace("HERE", folder.toString()));
     }
 
     @Test

@@ -3,16 +3,17 @@ package dev.millrace.console.views;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.supervision.StatusView;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.plan.shortform.type.EmbeddedUrl;
 import dev.millrace.pipeline.show.ViewQuery;
+import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /** Runs the query of a view on a worker, with the drivers and the config providers of its connectors. Any thread. */
@@ -34,8 +34,6 @@ record ViewReader(ConnectWorker worker) {
     private static final String URL = "connection.url";
     private static final String USER = "connection.user";
     private static final String PASSWORD = "connection.password";
-    private static final Map<String, String> BUNDLED_DRIVERS =
-            Map.of(ConnectorDefinition.CONNECTOR_CLASS, "dev.millrace.connector.jdbc.JdbcSinkConnector");
 
     /** Runs the query here. An embedded database of another worker stays closed, since opening it could take its lock from the sink. */
     ViewResult read(Pipeline.View stored) {
@@ -81,7 +79,8 @@ record ViewReader(ConnectWorker worker) {
     }
 
     private Optional<String> otherHolder(Pipeline.View view, List<ConnectorPlan> users) {
-        if (EmbeddedUrl.of(view.url()) == null && !view.url().startsWith("jdbc:h2:mem:")) {
+        Map<String, String> sink = Map.of(URL, view.url());
+        if (!ends().sink(sink).traits(sink).contains(Trait.IN_PROCESS)) {
             return Optional.empty();
         }
         StatusView statuses = worker.worker().statuses();
@@ -95,18 +94,23 @@ record ViewReader(ConnectWorker worker) {
     }
 
     /** Opening an embedded database would create its file. */
-    private static boolean exists(Pipeline.View view) {
-        EmbeddedUrl embedded = EmbeddedUrl.of(view.url());
-        Path file = embedded == null ? null : embedded.path();
-        return file == null || Files.exists(file);
+    private boolean exists(Pipeline.View view) {
+        return !ends().isUrl(view.url())
+                || ends().embedded(view.url(), Path.of(""))
+                        .map(EndType.Embedded::file)
+                        .map(Files::exists)
+                        .orElse(true);
+    }
+
+    private Ends ends() {
+        return worker.worker().plugins().ends();
     }
 
     private ViewResult query(Pipeline.View view, List<ConnectorPlan> users) {
-        ViewQuery query = Stream.concat(users.stream().map(ConnectorPlan::config), Stream.of(BUNDLED_DRIVERS))
-                .map(config -> new ViewQuery(view, worker.classLoader(config)))
-                .filter(ViewQuery::hasDriver)
-                .findFirst()
-                .orElseGet(() -> new ViewQuery(view, ViewReader.class.getClassLoader()));
+        var query = new ViewQuery(
+                view,
+                ends(),
+                users.stream().map(user -> worker.classLoader(user.config())).toList());
         return query.boundedRows(ROWS_MAX, VALUE_LENGTH_MAX, TIMEOUT)
                 .map(ViewResult::of)
                 .orElseGet(() -> ViewResult.absent("So far, " + query.missingTable()));

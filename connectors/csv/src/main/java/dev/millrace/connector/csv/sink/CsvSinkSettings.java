@@ -5,16 +5,16 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 
 /** The definitions of the settings. Those of rows have the names of the CSV source. */
-final class CsvSinkSettings {
+public final class CsvSinkSettings {
     static final String HEADER = "csv.first.row.as.header";
-    static final String SEPARATOR = "csv.separator.char";
+    public static final String SEPARATOR = "csv.separator.char";
     static final String QUOTE = "csv.quote.char";
     static final String QUOTE_MODE = "csv.quote.mode";
     static final String LINE_END = "csv.line.separator";
     static final String CHARSET = "csv.file.charset";
     static final String BYTE_ORDER_MARK = "csv.byte.order.mark";
     static final String NULL_VALUE = "csv.null.value";
-    static final String KEEP_FORMULAS = "csv.keep.formulas";
+    public static final String KEEP_FORMULAS = "csv.keep.formulas";
 
     static final ConfigDef DEFINITION = SinkSettings.withCompression(SinkSettings.definition(".csv"))
             .define(

@@ -9,9 +9,9 @@ import org.apache.kafka.common.config.ConfigDef.Range;
 /** The names, defaults and descriptions of the settings. */
 public final class DatagenSettings {
 
-    static final String TOPIC = "kafka.topic";
+    public static final String TOPIC = "kafka.topic";
     static final String DESCRIPTION = "description";
-    static final String FILE = "description.file";
+    public static final String FILE = "description.file";
     static final String SEED = "random.seed";
     static final String ITERATIONS = "iterations";
     static final String INTERVAL = "max.interval";

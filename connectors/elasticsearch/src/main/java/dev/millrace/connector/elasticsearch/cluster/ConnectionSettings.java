@@ -6,7 +6,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 /** The definitions of the settings that source and sink share: how to reach the cluster. */
 public final class ConnectionSettings {
 
-    static final String URL = "connection.url";
+    public static final String URL = "connection.url";
     static final String USER = "connection.username";
     static final String PASSWORD = "connection.password";
     static final String API_KEY = "connection.api.key";

@@ -8,14 +8,14 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 /** The definitions of the source's settings. Names are those of widely used sources where these have the setting. */
 public final class SourceSettings {
 
-    static final String INDEXES = "index.names";
-    static final String TOPIC_PREFIX = "topic.prefix";
-    static final String FIELD = "incrementing.field.name";
+    public static final String INDEXES = "index.names";
+    public static final String TOPIC_PREFIX = "topic.prefix";
+    public static final String FIELD = "incrementing.field.name";
     static final String QUERY = "query";
     static final String DELAY_MS = "delay.interval.ms";
-    static final String FORMAT = "output.format.value";
+    public static final String FORMAT = "output.format.value";
     static final String ARRAYS = "field.as.array.include";
-    static final String TABLE_DEFINITIONS = "table.definition.header";
+    public static final String TABLE_DEFINITIONS = "table.definition.header";
     static final String METADATA = "document.metadata";
     static final String POLL_INTERVAL_MS = "poll.interval.ms";
     static final String INDEX_POLL_INTERVAL_MS = "index.poll.interval.ms";

@@ -6,10 +6,12 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.end.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,41 @@ public interface Dialect {
     /** Returns the beginnings of this database's URLs. */
     default List<String> urlPrefixes() {
         return List.of("jdbc:" + name() + ":");
+    }
+
+    /** Returns the parts of a URL of this database that names a local file, or the URL for the name of such a file; otherwise null. */
+    default @Nullable FileUrl fileUrl(String location) {
+        return null;
+    }
+
+    /** Returns the facts about the database at a URL that pipelines act on. */
+    default Set<Trait> traits(String url) {
+        return Set.of(Trait.REAL_DATES);
+    }
+
+    /** Returns whether a column of dates may hold 0000-00-00. */
+    default boolean hasZeroDates() {
+        return false;
+    }
+
+    /** Returns whether a column may hold values of any type. */
+    default boolean mixesTypes() {
+        return false;
+    }
+
+    /** Returns whether only a table's definition tells text that is padded with blanks from other text. */
+    default boolean padsText() {
+        return false;
+    }
+
+    /** Returns the URL with which a query finds a sink's tables without quoting their names. */
+    default String urlForQueries(String url) {
+        return url;
+    }
+
+    /** Returns whether a query has failed because one of its tables does not exist. */
+    default boolean isMissingTable(SQLException error) {
+        return "42S02".equals(error.getSQLState());
     }
 
     /** Returns the catalog, and the statements that define tables. */

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.h2;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
@@ -10,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.end.Trait;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,37 @@ public final class H2Dialect implements Dialect {
     @Override
     public String name() {
         return "h2";
+    }
+
+    @Override
+    public @Nullable FileUrl fileUrl(String location) {
+        // These prefixes are file systems. Others, such as mem: and tcp:, name no file. A tilde is the home folder.
+        Matcher url = Pattern.compile("(?is)(jdbc:h2:(?:(?:file|nio|async|retry):)*+)(?!\\w+:|~)([^;]+)(.*)")
+                .matcher(location);
+        if (url.matches()) {
+            return new FileUrl(url.group(1), url.group(2), url.group(3), ';', ".mv.db");
+        }
+        Matcher file = Pattern.compile("(?s)(?!jdbc:)(.*)(\\.mv\\.db)").matcher(location);
+        return file.matches() ? new FileUrl("jdbc:h2:file:", file.group(1), "", ';', file.group(2)) : null;
+    }
+
+    @Override
+    public Set<Trait> traits(String url) {
+        if (fileUrl(url) != null) {
+            return Set.of(Trait.REAL_DATES, Trait.IN_PROCESS, Trait.ONE_WRITER);
+        }
+        return url.startsWith("jdbc:h2:mem:") ? Set.of(Trait.REAL_DATES, Trait.IN_PROCESS) : Set.of(Trait.REAL_DATES);
+    }
+
+    @Override
+    public String urlForQueries(String url) {
+        String anyCase = "CASE_INSENSITIVE_IDENTIFIERS"; // Otherwise a name without quotes is in upper case.
+        return H2Url.of(url).value(anyCase) == null ? url.replaceFirst(";?$", ";") + anyCase + "=TRUE" : url;
+    }
+
+    @Override
+    public boolean isMissingTable(SQLException error) {
+        return String.valueOf(error.getSQLState()).matches("42S0[24]"); // The second is for an empty database.
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.end.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -77,6 +78,16 @@ public final class MySqlDialect implements Dialect {
     @Override
     public String name() {
         return "mysql";
+    }
+
+    @Override
+    public Set<Trait> traits(String url) {
+        return Set.of();
+    }
+
+    @Override
+    public boolean hasZeroDates() {
+        return true;
     }
 
     @Override

@@ -56,6 +56,16 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
+    public boolean padsText() {
+        return true;
+    }
+
+    @Override
+    public boolean isMissingTable(SQLException error) {
+        return "42P01".equals(error.getSQLState());
+    }
+
+    @Override
     public List<String> aliases() {
         return List.of("postgres");
     }

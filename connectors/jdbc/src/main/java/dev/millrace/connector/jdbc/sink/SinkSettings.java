@@ -10,23 +10,23 @@ import org.apache.kafka.common.config.ConfigDef;
 public final class SinkSettings {
 
     static final String NAME = "name";
-    static final String INSERT_MODE = "insert.mode";
-    static final String PK_MODE = "pk.mode";
-    static final String PK_FIELDS = "pk.fields";
-    static final String DELETE_ENABLED = "delete.enabled";
-    static final String AUTO_CREATE = "auto.create";
-    static final String AUTO_EVOLVE = "auto.evolve";
-    static final String EVOLVE_REQUIRED = "auto.evolve.required";
-    static final String TABLE_DESCRIPTION = "table.description";
-    static final String MIXED_TYPES = "mixed.types";
-    static final String VALIDATE = "connection.validate";
-    static final String TABLE_NAME_FORMAT = "table.name.format";
-    static final String TABLES_MAPPING = "topics.to.tables.mapping";
+    public static final String INSERT_MODE = "insert.mode";
+    public static final String PK_MODE = "pk.mode";
+    public static final String PK_FIELDS = "pk.fields";
+    public static final String DELETE_ENABLED = "delete.enabled";
+    public static final String AUTO_CREATE = "auto.create";
+    public static final String AUTO_EVOLVE = "auto.evolve";
+    public static final String EVOLVE_REQUIRED = "auto.evolve.required";
+    public static final String TABLE_DESCRIPTION = "table.description";
+    public static final String MIXED_TYPES = "mixed.types";
+    public static final String VALIDATE = "connection.validate";
+    public static final String TABLE_NAME_FORMAT = "table.name.format";
+    public static final String TABLES_MAPPING = "topics.to.tables.mapping";
     static final String TABLE_NORMALIZE = "table.name.normalize";
     static final String TABLE_SPLIT = "table.name.split";
     static final String TABLE_TYPES = "table.types";
-    static final String VALUE_COLUMN = "string.output.value.column.name";
-    static final String NULL_DEFAULT = "replace.null.with.default";
+    public static final String VALUE_COLUMN = "string.output.value.column.name";
+    public static final String NULL_DEFAULT = "replace.null.with.default";
     static final String DATE_TIMEZONE = "date.timezone";
     static final String TRIM_LOG = "trim.sensitive.log";
     static final String FIELDS_WHITELIST = "fields.whitelist";
@@ -38,7 +38,7 @@ public final class SinkSettings {
     static final String FOREIGN_KEY_WAIT_MS = "foreign.key.wait.ms";
     static final String EXACTLY_ONCE = "exactly.once";
     static final String OFFSETS_TABLE = "exactly.once.table";
-    static final String OFFSET_RESET = "exactly.once.offset.reset";
+    public static final String OFFSET_RESET = "exactly.once.offset.reset";
     static final String IDLE_TIMEOUT_MS = "exactly.once.idle.timeout.ms";
 
     public static final ConfigDef DEFINITION = ConnectionConfig.define(new ConfigDef())

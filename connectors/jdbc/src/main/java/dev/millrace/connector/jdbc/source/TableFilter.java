@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -19,9 +20,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** Selects tables by the lists in the settings, and deals them out to tasks. Names match in any letter case. */
-final class TableFilter {
+public final class TableFilter {
 
-    private static final String SINK_OFFSETS = "MILLRACE_SINK_OFFSETS";
+    public static final String SINK_OFFSETS = "MILLRACE_SINK_OFFSETS";
     private static final Set<String> ALL_TYPES =
             Set.of("TABLE", Catalog.PARTITIONED, "FOREIGN TABLE", "VIEW", "MATERIALIZED VIEW", Catalog.SHADOW);
 
@@ -34,15 +35,8 @@ final class TableFilter {
     TableFilter(AbstractConfig settings, boolean copies) {
         named = settings.getList(SourceSettings.WHITELIST);
         patterns = settings.getList(SourceSettings.PATTERNS);
-        List<Pattern> listed = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
-        if (!patterns.isEmpty() && !listed.isEmpty()) {
-            throw new SettingException(
-                    SourceSettings.PATTERNS, "table.whitelist or table.include.list is set too; remove one of them");
-        }
-        included = patterns.isEmpty()
-                ? listed
-                : patterns.stream().map(TableFilter::wildcard).toList();
-        excluded = patterns(settings, SourceSettings.BLACKLIST, SourceSettings.EXCLUDE_LIST);
+        included = included(settings::getList);
+        excluded = patterns(settings::getList, SourceSettings.BLACKLIST, SourceSettings.EXCLUDE_LIST);
         if (!named.isEmpty() && included.size() > named.size()) {
             throw new SettingException(SourceSettings.INCLUDE_LIST, "table.whitelist is set too; remove one of them");
         }
@@ -54,10 +48,23 @@ final class TableFilter {
         }
     }
 
-    private static List<Pattern> patterns(AbstractConfig settings, String names, String expressions) {
+    /** Returns the patterns of the tables that list settings ask for; none if they ask for all. */
+    public static List<Pattern> included(Function<String, List<String>> settings) {
+        List<String> patterns = settings.apply(SourceSettings.PATTERNS);
+        List<Pattern> listed = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
+        if (!patterns.isEmpty() && !listed.isEmpty()) {
+            throw new SettingException(
+                    SourceSettings.PATTERNS, "table.whitelist or table.include.list is set too; remove one of them");
+        }
+        return patterns.isEmpty()
+                ? listed
+                : patterns.stream().map(TableFilter::wildcard).toList();
+    }
+
+    private static List<Pattern> patterns(Function<String, List<String>> settings, String names, String expressions) {
         return Stream.concat(
-                        settings.getList(names).stream().map(name -> pattern(names, Pattern.quote(unquoted(name)))),
-                        settings.getList(expressions).stream().map(expression -> pattern(expressions, expression)))
+                        settings.apply(names).stream().map(name -> pattern(names, Pattern.quote(unquoted(name)))),
+                        settings.apply(expressions).stream().map(expression -> pattern(expressions, expression)))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sqlite;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
@@ -10,12 +11,15 @@ import dev.millrace.connector.jdbc.dialect.UrlSettings;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.end.Trait;
 import java.io.File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The dialect of SQLite. */
@@ -30,6 +34,33 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String name() {
         return "sqlite";
+    }
+
+    @Override
+    public @Nullable FileUrl fileUrl(String location) {
+        // A URI with an absolute path needs no folder, and may begin with a host.
+        Matcher url = Pattern.compile("(?is)(jdbc:sqlite:(?:(file:)(?!/)|(?!file:)))([^?:][^?]*)(.*)")
+                .matcher(location);
+        if (url.matches() && !url.group(4).contains("mode=memory")) {
+            return new FileUrl(url.group(1), url.group(3), url.group(4), '?', url.group(2) == null ? "" : null);
+        }
+        boolean isFile = location.matches("(?is)(?!jdbc:).*\\.(db|sqlite3?)");
+        return isFile ? new FileUrl("jdbc:sqlite:", location, "", '?', "") : null;
+    }
+
+    @Override
+    public Set<Trait> traits(String url) {
+        return Set.of(Trait.IN_PROCESS, Trait.ONE_WRITER, Trait.SAFE_TO_OPEN);
+    }
+
+    @Override
+    public boolean mixesTypes() {
+        return true;
+    }
+
+    @Override
+    public boolean isMissingTable(SQLException error) {
+        return String.valueOf(error.getMessage()).contains("(no such table: "); // The driver has no states.
     }
 
     @Override

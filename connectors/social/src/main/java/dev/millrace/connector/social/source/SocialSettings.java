@@ -11,15 +11,15 @@ import org.apache.kafka.common.config.ConfigDef.ValidString;
 public final class SocialSettings {
 
     static final String NETWORK = "network";
-    static final String TOPIC = "topic";
-    static final String URL = "url";
+    public static final String TOPIC = "topic";
+    public static final String URL = "url";
     static final String TOKEN = "access.token";
     static final String LOOKBACK = "lookback.ms";
     static final String DIDS = "bluesky.dids";
     static final String TIMELINE = "mastodon.timeline";
     static final String RULES = "x.rules";
     static final String BACKFILL = "x.backfill.minutes";
-    static final String MALFORMED = "malformed.messages";
+    public static final String MALFORMED = "malformed.messages";
     static final String MALFORMED_TOPIC = "malformed.messages.topic";
     static final String READ_TIMEOUT = "read.timeout.ms";
     static final String RECONNECT_TIMEOUT = "reconnect.timeout.ms";

@@ -15,10 +15,12 @@ import dev.millrace.cli.deploy.Finding;
 import dev.millrace.cli.deploy.HookChange;
 import dev.millrace.cli.deploy.RemoteDescriptions;
 import dev.millrace.cli.deploy.StatusWatch;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.plan.Outline;
 import dev.millrace.pipeline.plan.Plan;
@@ -116,7 +118,9 @@ public final class ApplyCommand extends RestCommand {
                 : client.isMillrace()
                         ? new RemoteDescriptions(client, invocation.has("recompute"))
                         : DryRunOptions.localDescriptions(List.of(), declaration);
-        return Planner.plan(declaration, job -> client.isMillrace(), descriptions);
+        // Connector files need no plugins.
+        Ends ends = declaration.pipeline() == null ? new Ends(List::of) : LocalPlugins.ends(List.of());
+        return Planner.plan(declaration, ends, job -> client.isMillrace(), descriptions);
     }
 
     static ApplyReport send(Invocation invocation, RestClient client, Plan plan, boolean dryRun) throws UsageException {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.ShellText;
 import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DryRunOptions;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.run.CopyTrimming;
@@ -94,7 +95,9 @@ public final class CopyCommand extends Command {
         DataOptions.text(invocation, "parallel").ifPresent(pipeline::setParallelism);
         Optional<String> save = DataOptions.text(invocation, "save");
         try (var file = new TemporaryPipeline(pipeline, "FROM")) {
-            requireNonNull(file.plan().declaration().pipeline())
+            requireNonNull(file.plan(DryRunOptions.ends(invocation))
+                            .declaration()
+                            .pipeline())
                     .parallelism()
                     .limits()
                     .forEach(limit -> invocation.progress("note: " + file.byArguments(limit)));
@@ -127,7 +130,7 @@ public final class CopyCommand extends Command {
                             + " given: name a file, a folder or a URL");
         }
         Input input = DataOptions.input(arguments.get(0), invocation);
-        Location to = DataOptions.location(arguments.get(1));
+        Location to = DataOptions.location(arguments.get(1), invocation);
         String table = DataOptions.text(invocation, "table").orElse(null);
         boolean oneTarget = table != null || to.isOneFile();
         var choices = new GeneratedPipeline.Choices(

@@ -45,12 +45,12 @@ final class DataOptions {
                         "A setting of the connector for " + argument + ". May be given several times."));
     }
 
-    static Location location(String argument) {
-        return Location.of(argument, Path.of("").toAbsolutePath());
+    static Location location(String argument, Invocation invocation) throws UsageException {
+        return Location.of(argument, Path.of("").toAbsolutePath(), DryRunOptions.ends(invocation));
     }
 
     static GeneratedPipeline.Input input(String argument, Invocation invocation) throws UsageException, IOException {
-        Location location = location(argument);
+        Location location = location(argument, invocation);
         Optional<String> type = text(invocation, "from-type");
         return new GeneratedPipeline.Input(
                 location,
@@ -96,7 +96,7 @@ final class DataOptions {
         Logs.showWarningsAsMessages(UnaryOperator.identity());
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
                 DryRun run = DryRunOptions.open(invocation, timeout)) {
-            DeclaredConnector source = pipeline.plan().connectors().get(0);
+            DeclaredConnector source = pipeline.plan(run.ends()).connectors().get(0);
             UnaryOperator<String> words =
                     message -> pipeline.byArguments(ShortFormWords.of(source).apply(message));
             Logs.showWarningsAsMessages(words);

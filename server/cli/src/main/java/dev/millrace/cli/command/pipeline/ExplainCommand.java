@@ -9,6 +9,7 @@ import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.RunWorker;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;
@@ -92,10 +93,15 @@ public final class ExplainCommand extends ResultCommand {
         Pipeline typed = declaration.pipeline();
         boolean needsJobs = !declaration.queries().isEmpty()
                 || (typed != null && !typed.shortForm().isEmpty());
-        Plan plan = Planner.plan(declaration, job -> needsJobs, DryRunOptions.descriptions(invocation, declaration));
+        Plan plan = Planner.plan(
+                declaration,
+                DryRunOptions.ends(invocation),
+                job -> needsJobs,
+                DryRunOptions.descriptions(invocation, declaration));
         Pipeline pipeline = pipeline(invocation, plan);
+        WorkerConfig worker = DryRunOptions.worker(invocation);
         Map<String, Map<String, String>> masked =
-                ConnectorCheck.masked(DryRunOptions.worker(invocation), pipeline.connectors());
+                ConnectorCheck.masked(worker, LocalPlugins.of(worker), pipeline.connectors());
         String text = PipelineText.of(pipeline, config -> requireNonNull(masked.get(config.get("name"))));
         if (text.contains(LiteralSecrets.HIDDEN)) {
             invocation.progress("note: to run the output, write each secret in place of " + LiteralSecrets.HIDDEN);
@@ -178,7 +184,11 @@ public final class ExplainCommand extends ResultCommand {
 
     private static Result rights(Invocation invocation) throws UsageException {
         Declaration declaration = DeclarationArgument.read(invocation, Map.of("data.dir", PipelineText.DATA_DIR));
-        Plan plan = Planner.plan(declaration, job -> true, DryRunOptions.descriptions(invocation, declaration));
+        Plan plan = Planner.plan(
+                declaration,
+                DryRunOptions.ends(invocation),
+                job -> true,
+                DryRunOptions.descriptions(invocation, declaration));
         KafkaPrincipal user = Principals.of(
                 invocation.value("user").orElse(pipeline(invocation, plan).name()));
         Rights rights;

@@ -8,17 +8,23 @@ import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Finding;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.RunDescriptions;
 import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.plugin.Ends;
+import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
+import dev.millrace.rows.contract.end.ConnectorEnd;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import java.nio.file.Files;
@@ -55,6 +61,8 @@ public final class LintCommand extends ResultCommand {
 
     @Override
     protected Result run(Invocation invocation) throws UsageException {
+        WorkerConfig worker = worker(invocation);
+        Plugins plugins = LocalPlugins.of(worker);
         Plan plan;
         try {
             Declaration read = DeclarationArgument.reader(
@@ -62,7 +70,10 @@ public final class LintCommand extends ResultCommand {
                             Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
                     .read(DeclarationArgument.path(invocation));
             plan = Planner.plan(
-                    read, job -> true, DryRunOptions.localDescriptions(invocation.values("plugin-path"), read));
+                    read,
+                    plugins.ends(),
+                    job -> true,
+                    DryRunOptions.localDescriptions(invocation.values("plugin-path"), read));
         } catch (PipelineException e) {
             return result(0, e.lines().stream().map(Finding::ofFileError).toList());
         }
@@ -70,14 +81,15 @@ public final class LintCommand extends ResultCommand {
         DeclarationArgument.requireContent(invocation, declaration);
         Map<String, Map<String, String>> configs = plan.configs();
         Set<String> deep = plan.connectors().stream()
-                .filter(connector -> invocation.has("deep") || needsNoConnection(connector))
+                .filter(connector -> invocation.has("deep") || needsNoConnection(connector, plan.ends()))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
         List<Problem> problems = ConnectorCheck.lint(
-                worker(invocation),
+                worker,
+                plugins,
                 configs,
                 deep::contains,
-                FoundTables::clashes,
+                new FoundTables(plan.ends())::clashes,
                 RunDescriptions.offsetsOfRuns(declaration));
         Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
@@ -89,16 +101,15 @@ public final class LintCommand extends ResultCommand {
                         .toList());
     }
 
-    /**
-     * Returns whether a part is a job, or of the short form with its data in files. H2 is left out, since a worker may have its file
-     * locked.
-     */
-    private static boolean needsNoConnection(DeclaredConnector connector) {
+    /** Returns whether a part is a job, or of the short form with its data in files that no worker may have locked. */
+    private static boolean needsNoConnection(DeclaredConnector connector, Ends ends) {
+        Map<String, String> config = connector.config();
+        ConnectorEnd end = Part.isSink(config) ? ends.sink(config) : ends.source(config);
         boolean hasFiles =
                 connector.keys().values().stream().anyMatch(key -> key.endsWith("." + connector.label() + ".path"))
-                        || connector.config().getOrDefault("connection.url", "").startsWith("jdbc:sqlite:");
-        return ((hasFiles && !connector.keys().isEmpty()) || JobConfig.isJob(connector.config()))
-                && connector.config().values().stream().noneMatch(ConnectorCheck::hasReference);
+                        || end.traits(config).contains(Trait.SAFE_TO_OPEN);
+        return ((hasFiles && !connector.keys().isEmpty()) || JobConfig.isJob(config))
+                && config.values().stream().noneMatch(ConnectorCheck::hasReference);
     }
 
     private static WorkerConfig worker(Invocation invocation) throws UsageException {

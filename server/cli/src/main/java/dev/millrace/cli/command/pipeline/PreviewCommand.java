@@ -13,6 +13,7 @@ import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.starter.DataSample;
 import dev.millrace.cli.starter.Location;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.connect.worker.preview.Sample;
 import dev.millrace.pipeline.Plural;
@@ -111,7 +112,8 @@ public final class PreviewCommand extends ResultCommand {
 
     /** A text file, a JSON file and a folder are data if they declare no connector. */
     private static boolean isData(String argument, Invocation invocation) throws UsageException, IOException {
-        if (Location.looksLikeData(argument) || invocation.has("from-type")) {
+        Ends ends = DryRunOptions.ends(invocation);
+        if (Location.looksLikeData(argument, ends) || invocation.has("from-type")) {
             return true;
         }
         Path path = Path.of(argument);
@@ -119,7 +121,7 @@ public final class PreviewCommand extends ResultCommand {
             try (Stream<Path> files = Files.list(path)) {
                 List<String> names =
                         files.map(file -> String.valueOf(file.getFileName())).toList();
-                return names.stream().anyMatch(name -> Location.looksLikeData(name) || name.contains("="))
+                return names.stream().anyMatch(name -> Location.looksLikeData(name, ends) || name.contains("="))
                         && names.stream().noneMatch(name -> name.matches("pipeline\\.yaml|[^.].*\\.(json|properties)"));
             }
         }

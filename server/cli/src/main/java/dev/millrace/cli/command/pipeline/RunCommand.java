@@ -103,10 +103,11 @@ public final class RunCommand extends Command {
         }
         var verification = new RunVerification(invocation);
         var printed = new CompletableFuture<Void>();
-        try (var run = new PipelineRun(
-                options,
-                json ? invocation.err() : invocation.out(),
-                !json && Boolean.getBoolean("millrace.terminal"))) {
+        try {
+            var run = new PipelineRun(
+                    options,
+                    json ? invocation.err() : invocation.out(),
+                    !json && Boolean.getBoolean("millrace.terminal"));
             StopHook.add(() -> {
                 run.stop();
                 // The process ends with its last hook.

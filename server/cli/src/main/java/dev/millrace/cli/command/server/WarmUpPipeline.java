@@ -32,14 +32,10 @@ final class WarmUpPipeline {
 
     private static final int FEW_ROWS = 10;
 
-    /** The JVM verifies the classes for its archive at its exit. Their loaders must be alive and open then. */
-    private static final List<PipelineRun> KEPT_OPEN = new ArrayList<>();
-
     private WarmUpPipeline() {}
 
     /**
-     * Writes the pipelines and their input to a folder, and runs them there. They share their plugins, since the archive has the classes
-     * of one loader only.
+     * Writes the pipelines and their input to a folder, and runs them there.
      *
      * @return whether all records have arrived
      */
@@ -49,10 +45,10 @@ final class WarmUpPipeline {
         Files.write(folder.resolve("few.csv"), orders().subList(0, FEW_ROWS));
         planCopy(folder.resolve("few.csv"), folder.resolve("copy.db"), out);
         var first = new PipelineRun(options(folder, "warm-up", overrides), out, false);
-        KEPT_OPEN.add(first);
-        PipelineRun export = first.next(options(folder, "warm-up-export", overrides));
+        var export = new PipelineRun(options(folder, "warm-up-export", overrides), out, false);
         export.endWith((operations, pipeline) -> verify(operations, pipeline, out));
-        for (PipelineRun run : List.of(first, export, first.next(options(folder, "warm-up-import", overrides)))) {
+        var last = new PipelineRun(options(folder, "warm-up-import", overrides), out, false);
+        for (PipelineRun run : List.of(first, export, last)) {
             RunReport report = run.run();
             report.lines().forEach(out::println);
             report.errors().forEach(out::println);
@@ -71,7 +67,6 @@ final class WarmUpPipeline {
         return new RunOptions(file, Map.of(), null, null, folder.resolve(name), false, overrides, Set.of());
     }
 
-    /** A copy that ran would load the plugins a second time. */
     private static void planCopy(Path from, Path to, PrintWriter out)
             throws IOException, InterruptedException, UsageException {
         var copy = new CopyCommand();

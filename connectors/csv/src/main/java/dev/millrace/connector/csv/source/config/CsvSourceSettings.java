@@ -16,15 +16,15 @@ import org.apache.kafka.common.config.ConfigDef;
 public final class CsvSourceSettings {
     static final String FIRST_ROW_AS_HEADER = "csv.first.row.as.header";
     static final String COLUMNS = "csv.columns";
-    static final String SEPARATOR = "csv.separator.char";
+    public static final String SEPARATOR = "csv.separator.char";
     static final String QUOTE = "csv.quote.char";
     static final String ESCAPE = "csv.escape.char";
     static final String CHARSET = "csv.file.charset";
     static final String ENCODING_ERRORS = "csv.encoding.errors";
     static final String SKIP_LINES = "csv.skip.lines";
     static final String IGNORE_BLANKS = "csv.ignore.leading.whitespace";
-    static final String NULL_INDICATOR = "csv.null.field.indicator";
-    static final String SKIP_NULL_ROWS = "csv.skip.null.rows";
+    public static final String NULL_INDICATOR = "csv.null.field.indicator";
+    public static final String SKIP_NULL_ROWS = "csv.skip.null.rows";
     static final String NULL_VALUE = "csv.null.value";
     static final String RESTORE_FORMULAS = "csv.restore.formulas";
     static final String DECIMAL = "csv.decimal.char";

@@ -9,8 +9,8 @@ public final class SchemaSettings {
     static final String VALUE_SCHEMA = "value.schema";
     static final String KEY_SCHEMA = "key.schema";
     public static final String GENERATION = "schema.generation.enabled";
-    static final String GENERATED_EXACT = "schema.generation.exact";
-    static final String GENERATED_KEY_FIELDS = "schema.generation.key.fields";
+    public static final String GENERATED_EXACT = "schema.generation.exact";
+    public static final String GENERATED_KEY_FIELDS = "schema.generation.key.fields";
     static final String GENERATED_KEY_NAME = "schema.generation.key.name";
     static final String GENERATED_VALUE_NAME = "schema.generation.value.name";
     static final String DATE_FORMATS = "parser.timestamp.date.formats";

@@ -37,9 +37,10 @@ import org.jspecify.annotations.Nullable;
 /** The settings of the JSON Lines source, with the names of the CSV source. Immutable. */
 public final class JsonSettings {
 
+    public static final String FILE_NAMES = "(?i).*\\.(jsonl|ndjson|json)(\\.gz|\\.zst)?";
     private static final String RECORDS_FIELD = "json.records.field";
-    private static final String STRUCT_FIELDS = "json.struct.fields";
-    private static final String MIXED_VALUES = "json.mixed.values";
+    public static final String STRUCT_FIELDS = "json.struct.fields";
+    public static final String MIXED_VALUES = "json.mixed.values";
     private static final String ROW_MAX_BYTES = "row.max.bytes";
 
     private final AbstractConfig settings;
@@ -63,7 +64,7 @@ public final class JsonSettings {
 
     /** Returns the settings, with those of each field that a config names. */
     public static ConfigDef definition(Map<String, String> given) {
-        ConfigDef definition = RecordKey.define(FileSettings.definition("(?i).*\\.(jsonl|ndjson|json)(\\.gz|\\.zst)?"))
+        ConfigDef definition = RecordKey.define(FileSettings.definition(FILE_NAMES))
                 .define(
                         DeclaredFields.FIELDS,
                         ConfigDef.Type.LIST,

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Reads Parquet files as one table. The footers of the files decide its types before the first row. */
 public final class ParquetSourceFormat implements SourceFormat {
 
+    public static final String FILE_NAMES = "(?i).*\\.parquet";
     private static final Logger LOG = LoggerFactory.getLogger(ParquetSourceFormat.class);
 
     private static final String MAGIC = "PAR1";
@@ -47,7 +48,7 @@ public final class ParquetSourceFormat implements SourceFormat {
     }
 
     public static ConfigDef definition() {
-        return RecordKey.define(FileSettings.definition("(?i).*\\.parquet"));
+        return RecordKey.define(FileSettings.definition(FILE_NAMES));
     }
 
     @Override

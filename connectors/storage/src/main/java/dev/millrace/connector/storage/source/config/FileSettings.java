@@ -11,28 +11,28 @@ public final class FileSettings {
 
     public static final String TOPIC = "topic";
     public static final String INPUT_PATH = "input.path";
-    static final String INPUT_FILE_PATTERN = "input.file.pattern";
+    public static final String INPUT_FILE_PATTERN = "input.file.pattern";
     public static final String TIMESTAMP_FIELD = "timestamp.field";
-    static final String MALFORMED_ROWS = "malformed.rows";
+    public static final String MALFORMED_ROWS = "malformed.rows";
     static final String MALFORMED_ROWS_TOPIC = "malformed.rows.topic";
     static final String HALT_ON_ERROR = "halt.on.error";
-    static final String FOLLOW = "follow";
-    static final String FILE_CHANGED = "file.changed";
-    static final String RANGES = "file.ranges";
+    public static final String FOLLOW = "follow";
+    public static final String FILE_CHANGED = "file.changed";
+    public static final String RANGES = "file.ranges";
     static final String BATCH_SIZE = "batch.size";
-    static final String EMPTY_POLL_WAIT_MS = "empty.poll.wait.ms";
+    public static final String EMPTY_POLL_WAIT_MS = "empty.poll.wait.ms";
 
-    static final String CLEANUP_POLICY = "cleanup.policy";
-    static final String FINISHED_PATH = "finished.path";
-    static final String ERROR_PATH = "error.path";
+    public static final String CLEANUP_POLICY = "cleanup.policy";
+    public static final String FINISHED_PATH = "finished.path";
+    public static final String ERROR_PATH = "error.path";
     static final String MINIMUM_AGE_MS = "file.minimum.age.ms";
     public static final String PROCESSING_EXTENSION = "processing.file.extension";
     static final String SORT_ATTRIBUTES = "files.sort.attributes";
-    static final String WALK_RECURSIVELY = "input.path.walk.recursively";
+    public static final String WALK_RECURSIVELY = "input.path.walk.recursively";
     static final String WALK_EXCLUDE = "input.path.walk.exclude";
     public static final String FOLDER_FIELDS = "partition.fields.enabled";
-    static final String TABLE_DEFINITION = "table.definition.header";
-    static final String METADATA_LOCATION = "metadata.location";
+    public static final String TABLE_DEFINITION = "table.definition.header";
+    public static final String METADATA_LOCATION = "metadata.location";
     static final String TIMESTAMP_MODE = "timestamp.mode";
 
     private static final int BATCH_SIZE_MAX = 100_000;

@@ -3,6 +3,8 @@ package dev.millrace.connector.storage.source.file;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The entries of {@code input.path}: a list separated by commas, although names and braces may have commas of their own. A comma
@@ -34,6 +36,15 @@ public final class PathList {
             }
         }
         return entries;
+    }
+
+    /** Returns the setting with these entries. */
+    public static String of(List<String> entries) {
+        Pattern bracesOrComma = Pattern.compile("\\{[^}]*}|,");
+        return entries.stream()
+                .map(bracesOrComma::matcher)
+                .map(entry -> entry.replaceAll(match -> match.group().equals(",") ? "\\\\," : "$0"))
+                .collect(Collectors.joining(","));
     }
 
     /** A pattern for each alternative in braces, as a shell makes them before it looks at any file. */

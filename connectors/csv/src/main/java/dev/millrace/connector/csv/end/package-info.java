@@ -1,0 +1,2 @@
+/** Declares the type {@code csv} to pipelines. */
+package dev.millrace.connector.csv.end;

@@ -1,0 +1,2 @@
+/** Declares the type {@code datagen} to pipelines. */
+package dev.millrace.connector.datagen.end;

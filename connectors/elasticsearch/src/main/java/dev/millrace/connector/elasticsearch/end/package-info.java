@@ -1,0 +1,2 @@
+/** Declares the type {@code elasticsearch} to pipelines. */
+package dev.millrace.connector.elasticsearch.end;

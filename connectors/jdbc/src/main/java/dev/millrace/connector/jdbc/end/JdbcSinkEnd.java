@@ -1,0 +1,90 @@
+package dev.millrace.connector.jdbc.end;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.rows.contract.end.EndDraft;
+import dev.millrace.rows.contract.end.Peers;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tables that are created and extended. Records with a key are upserted, and tombstones delete. */
+public final class JdbcSinkEnd extends SinkEnd {
+
+    public JdbcSinkEnd() {
+        super(
+                JdbcUrls.TYPE,
+                "dev.millrace.connector.jdbc.JdbcSinkConnector",
+                Map.of(ConnectionConfig.URL, "url", SinkSettings.TABLE_NAME_FORMAT, "table"));
+    }
+
+    @Override
+    public void configure(EndDraft draft) {
+        JdbcUrls.set(draft);
+        Optional<Path> file = JdbcUrls.fileUrl(draft.get(ConnectionConfig.URL))
+                .map(url -> url.at(url.file()).file());
+        if (file.map(Path::getParent).filter(draft::comesWithDataFolder).isEmpty()) {
+            draft.set(SinkSettings.VALIDATE, "true");
+        }
+        draft.set(SinkSettings.TABLE_NAME_FORMAT, draft.value("table"));
+        draft.set(SinkSettings.AUTO_CREATE, "true");
+        draft.set(SinkSettings.AUTO_EVOLVE, "true");
+        draft.set(SinkSettings.EVOLVE_REQUIRED, "true");
+        draft.set(SinkSettings.TABLE_DESCRIPTION, "true");
+        draft.set(SinkSettings.NULL_DEFAULT, "false");
+        draft.set(SinkSettings.VALUE_COLUMN, "record_value");
+        configureKeys(draft);
+        draft.set(SinkSettings.OFFSET_RESET, "earliest");
+        if (!draft.topics().stream().allMatch(Topics::isOne)) {
+            // With the default, each new topic would make the sink close all partitions, and fetch each again.
+            draft.set(
+                    "consumer.override.partition.assignment.strategy",
+                    "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
+        }
+        draft.declare(Trait.NOTES_FORMER_ROWS, true);
+        draft.declare(Trait.NESTED_AS_JSON, runs(draft));
+        draft.declare(Trait.TAKES_DEFINITIONS, draft.keepsColumns());
+    }
+
+    private static void configureKeys(EndDraft draft) {
+        draft.set(SinkSettings.PK_MODE, "auto");
+        String keys = draft.get(SinkSettings.PK_MODE).strip().toLowerCase(Locale.ROOT);
+        if (!keys.equals("none")) {
+            draft.set(SinkSettings.INSERT_MODE, "upsert");
+        }
+        if (keys.equals("auto") || keys.equals("record_key")) {
+            draft.set(SinkSettings.DELETE_ENABLED, "true");
+        }
+        boolean byRecordKey = !draft.isGiven(SinkSettings.PK_MODE, SinkSettings.PK_FIELDS);
+        boolean upserts = draft.get(SinkSettings.INSERT_MODE).strip().equalsIgnoreCase("upsert");
+        draft.declare(Trait.UPSERTS, byRecordKey);
+        draft.declare(Trait.TAKES_REPEATS, byRecordKey && upserts);
+        draft.declare(Trait.OWN_KEYS, !byRecordKey || draft.isGiven(TRANSFORMS));
+        draft.declare(Trait.INFERS_KEY_COLUMNS, keys.equals("auto"));
+    }
+
+    /** An expression needs each value in the type of its column. */
+    @Override
+    public void adapt(EndDraft draft, Peers writers) {
+        if (JdbcUrls.mixesTypes(draft) && writers.all().contains(Trait.MIXED_TYPES)) {
+            draft.set(SinkSettings.MIXED_TYPES, "true");
+            draft.declare(Trait.MIXED_TYPES, draft.value("where") == null);
+        }
+    }
+
+    /** The traits are those of the database, so they hold for any maker's sink with such a URL. */
+    @Override
+    public boolean describes(Map<String, String> config) {
+        return super.describes(config) || type().takesUrl(config.getOrDefault(ConnectionConfig.URL, ""));
+    }
+
+    @Override
+    public Set<Trait> traits(Map<String, String> config) {
+        return JdbcUrls.traits(config);
+    }
+}

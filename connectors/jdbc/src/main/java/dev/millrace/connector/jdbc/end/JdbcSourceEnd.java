@@ -1,0 +1,198 @@
+package dev.millrace.connector.jdbc.end;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.connector.jdbc.source.SourceSettings;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.EndDraft;
+import dev.millrace.rows.contract.end.Peers;
+import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.end.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tables of a database, each as a topic, with its primary key and exact values. */
+public final class JdbcSourceEnd extends SourceEnd {
+
+    /** Rows may be much larger than the megabyte that Kafka takes by default. Some hosted clusters allow no more than this. */
+    private static final String RECORD_BYTES_MAX = Integer.toString(8 << 20);
+
+    private static final String STAND_IN = "dev.millrace.connector.jdbc.confluent.ConfluentJdbcSourceConnector";
+    private static final Map<String, String> KEYS = Map.of(
+            ConnectionConfig.URL, "url",
+            SourceSettings.PATTERNS, "tables",
+            SourceSettings.PK_FIELDS, "key",
+            SourceSettings.CURSOR, "cursor",
+            Mirror.ENABLE, "mirror");
+
+    public JdbcSourceEnd() {
+        super(JdbcUrls.TYPE, "dev.millrace.connector.jdbc.JdbcSourceConnector", KEYS);
+    }
+
+    @Override
+    public void configure(EndDraft draft) {
+        JdbcUrls.set(draft);
+        boolean isQuery = isQuery(draft.config());
+        draft.set(SourceSettings.TOPIC_PREFIX, isQuery ? draft.topic() : draft.topicPrefix(), "topic");
+        if (!isQuery || !draft.values("tables").isEmpty()) {
+            SelectedTables.configure(draft);
+        }
+        draft.set(SourceSettings.MODE, "auto");
+        if (draft.flag("follow")) {
+            draft.set(SourceSettings.CURSOR, "", "follow"); // A missing cursor is a mistake at that line.
+        }
+        draft.set(SourceSettings.CURSOR, draft.value("cursor"));
+        draft.set(SourceSettings.POLL_INTERVAL_MS, draft.flag("follow") ? "1000" : "-1", "follow");
+        if (!isQuery || !draft.values("key").isEmpty()) {
+            // The rows of a query without a key have no position at which a task could continue.
+            draft.set(EXACTLY_ONCE, "required");
+        }
+        draft.set(SourceSettings.PK_MODE, "auto", "key");
+        draft.values("key").forEach(column -> draft.add(SourceSettings.PK_FIELDS, column, "key"));
+        draft.set(SourceSettings.GRANULARITY, "exact_local");
+        draft.set("producer.override.max.request.size", RECORD_BYTES_MAX);
+        draft.declare(Trait.FOLLOWS, !draft.has(Trait.FINITE));
+        draft.declare(Trait.CHECKS_COLUMNS, true);
+        draft.declare(Trait.MIXED_TYPES, JdbcUrls.mixesTypes(draft));
+    }
+
+    @Override
+    public Optional<String> meet(EndDraft source, EndDraft sink) {
+        if (!(sink.end() instanceof JdbcSinkEnd)) {
+            return Optional.empty();
+        }
+        boolean hasTables = !isQuery(source.config());
+        // A transform may make keys of the fields, whose bytes would then change with a column's definition.
+        if (hasTables
+                && Boolean.parseBoolean(sink.get(SinkSettings.TABLE_DESCRIPTION))
+                && !source.isGiven(TRANSFORMS)
+                && source.topics().stream()
+                        .anyMatch(own -> sink.topics().stream().anyMatch(own::overlaps))) {
+            source.set(SourceSettings.TABLE_DESCRIPTION, "true");
+        }
+        boolean sharesDatabase = JdbcUrls.database(source).equals(JdbcUrls.database(sink));
+        if (sharesDatabase && hasTables) {
+            SelectedTables.excludeTargets(source, sink);
+        }
+        return sharesDatabase && SelectedTables.includeTarget(source, sink)
+                ? Optional.of("choose another database, or a table: that the source does not read")
+                : Optional.empty();
+    }
+
+    @Override
+    public void adapt(EndDraft draft, Peers readers) {
+        if (draft.keepsColumns() && readers.all().contains(Trait.TAKES_DEFINITIONS)) {
+            draft.set(SourceSettings.TABLE_DEFINITIONS, "true");
+        }
+        if (draft.has(Trait.MIXED_TYPES)
+                && draft.value("where") == null
+                && readers.all().contains(Trait.MIXED_TYPES)) {
+            draft.set(SourceSettings.MIXED_TYPES, "true");
+        }
+        boolean keepsKeys = RecordKeys.PRIMARY.after(draft.config()) == RecordKeys.PRIMARY;
+        boolean readsChanges = !draft.get(SourceSettings.CURSOR).isEmpty() || !draft.has(Trait.FINITE);
+        if (keepsKeys && readsChanges && readers.all().contains(Trait.TAKES_REPEATS)) {
+            draft.set(SourceSettings.REPEATS, "true");
+        }
+        // Other targets get the text 0000-00-00. A reference may stand for the URL of any database.
+        Optional<Dialect> dialect = JdbcUrls.dialect(draft.get(ConnectionConfig.URL));
+        if (readers.any().contains(Trait.REAL_DATES)
+                && dialect.map(Dialect::hasZeroDates).orElse(true)) {
+            draft.set(SourceSettings.GRANULARITY, "exact_local_zero_null");
+        }
+    }
+
+    @Override
+    public boolean describes(Map<String, String> config) {
+        return super.describes(config) || STAND_IN.equals(config.get(CONNECTOR_CLASS));
+    }
+
+    @Override
+    public Set<Trait> traits(Map<String, String> config) {
+        Set<Trait> traits = JdbcUrls.traits(config);
+        traits.add(Trait.STORED);
+        if (text(config, SourceSettings.POLL_INTERVAL_MS).equals("-1")) {
+            traits.add(Trait.FINITE);
+        }
+        if (recordKeys(config) == RecordKeys.PRIMARY
+                && text(config, SourceSettings.MODE).equals("auto")
+                && text(config, SourceSettings.CURSOR).isEmpty()) {
+            traits.add(Trait.EACH_KEY_ONCE);
+        }
+        return traits;
+    }
+
+    @Override
+    public List<Topics> topics(Map<String, String> config) {
+        String prefix = text(config, SourceSettings.TOPIC_PREFIX);
+        return isQuery(config) ? List.of(Topics.one(prefix)) : SelectedTables.topics(config, prefix);
+    }
+
+    @Override
+    public Map<String, String> topicConfig() {
+        return Map.of("max.message.bytes", RECORD_BYTES_MAX);
+    }
+
+    @Override
+    public RecordKeys recordKeys(Map<String, String> config) {
+        return (text(config, SourceSettings.PK_FIELDS).isEmpty() ? RecordKeys.PRIMARY : RecordKeys.OPTIONAL)
+                .after(config);
+    }
+
+    @Override
+    public Optional<String> divide(EndDraft draft) {
+        if (isQuery(draft.config()) || !draft.has(Trait.EACH_KEY_ONCE) || !draft.has(Trait.FINITE)) {
+            return Optional.of("only tables that are read once are divided");
+        }
+        draft.set(SourceSettings.SHARED, "true");
+        return Optional.empty();
+    }
+
+    @Override
+    public void prepare(Use use, Map<String, String> config) {
+        String url = text(config, ConnectionConfig.URL);
+        if (use != Use.SAMPLE && JdbcUrls.dialect(url).map(Dialect::padsText).orElse(url.contains("${"))) {
+            config.put(SourceSettings.TABLE_DESCRIPTION, "true");
+        }
+    }
+
+    @Override
+    public Optional<String> obstacleToReload(Map<String, String> config) {
+        return text(config, SourceSettings.TIMESTAMP_INITIAL).equals("-1")
+                        || text(config, SourceSettings.TIMESTAMP_INITIAL_MS).equals("-1")
+                ? Optional.of("it skips the rows from before its start: set its timestamp.initial to a time")
+                : Optional.empty();
+    }
+
+    /** A table's name may contain dots, so each dot may end the schema. */
+    @Override
+    public Optional<Origin> originOf(Map<String, String> config, Map<String, ? extends @Nullable Object> partition) {
+        if (!(partition.get("table") instanceof String table)) {
+            return Optional.empty();
+        }
+        String format = text(config, SourceSettings.TOPIC_PREFIX)
+                + config.getOrDefault(SourceSettings.TOPIC_FORMAT, "${table}").strip();
+        String name = "main." + table;
+        List<String> topics = new ArrayList<>();
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            String schema = name.substring(name.lastIndexOf('.', dot - 1) + 1, dot);
+            topics.add(format.replace("${schema}", schema).replace("${table}", name.substring(dot + 1)));
+        }
+        return Optional.of(new Origin(table, topics, true));
+    }
+
+    private static boolean isQuery(Map<String, String> config) {
+        return config.containsKey(SourceSettings.QUERY) || config.containsKey(SourceSettings.QUERY_MASKED);
+    }
+
+    private static String text(Map<String, String> config, String setting) {
+        return config.getOrDefault(setting, "").strip();
+    }
+}

@@ -1,0 +1,2 @@
+/** Declares the type {@code social} to pipelines. */
+package dev.millrace.connector.social.end;

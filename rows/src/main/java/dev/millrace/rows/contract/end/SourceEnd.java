@@ -1,0 +1,101 @@
+package dev.millrace.rows.contract.end;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Declares a source. Unless it has a setting for the key {@code key}, the pipeline makes the keys of its records from their fields. */
+public abstract class SourceEnd extends ConnectorEnd {
+
+    /** Lists the columns without which the validation refuses an input. */
+    public static final String REQUIRED_COLUMNS = "required.columns";
+
+    protected static final String EXACTLY_ONCE = "exactly.once.support";
+
+    /** A use of a source beside its deployed connector. */
+    public enum Use {
+        /** Describes the columns to a query. */
+        DESCRIBE,
+        /** The same for an input without rows, which counts as complete. */
+        DESCRIBE_EMPTY,
+        /** Reads rows, and changes nothing in the input. */
+        SAMPLE
+    }
+
+    /**
+     * The input that a source partition stands for.
+     *
+     * @param name for messages
+     * @param topics the names that its topic may have, before any transformation
+     * @param isCertain false if the topic may have yet another name
+     */
+    public record Origin(String name, List<String> topics, boolean isCertain) {}
+
+    protected SourceEnd(EndType type, String connectorClass, Map<String, String> keys) {
+        super(type, connectorClass, keys);
+    }
+
+    /** Returns the topics that a connector writes, before its transformations; none if its config does not tell. */
+    public abstract List<Topics> topics(Map<String, String> config);
+
+    /** Returns the settings of the topics that a pipeline creates for this source. */
+    public Map<String, String> topicConfig() {
+        return Map.of();
+    }
+
+    public RecordKeys recordKeys(Map<String, String> config) {
+        return RecordKeys.NONE;
+    }
+
+    /**
+     * Returns the setting {@code malformed.NOUN} if the input can have text that makes no record. It takes {@code skip} and
+     * {@code dead-letter}. The latter sends such text to the topic in {@code malformed.NOUN.topic}, with a header {@code NAME.reason}.
+     */
+    public Optional<String> malformedSetting() {
+        return Optional.empty();
+    }
+
+    /** Prepares a source for a sink of its pipeline, which need not read it. Returns the remedy if the sink would write to its input. */
+    public Optional<String> meet(EndDraft source, EndDraft sink) {
+        return Optional.empty();
+    }
+
+    /** Prepares a source, whose records have no key of the user's, for several tasks. Returns the reason if it must keep one. */
+    public Optional<String> divide(EndDraft draft) {
+        return Optional.of("only tasks.max in its config divides this type");
+    }
+
+    /** Changes the copy of a config for another use. */
+    public void prepare(Use use, Map<String, String> config) {}
+
+    /** Returns whether a column's type follows from the input of the moment, and from no setting. */
+    public boolean guessesType(Map<String, String> config, String column) {
+        return false;
+    }
+
+    /** Returns the cause and the remedy if a config keeps a source of {@link Trait#STORED} rows from reading all again. */
+    public Optional<String> obstacleToReload(Map<String, String> config) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the beginnings of the settings that select the rows, by default those that are usual among connectors. Targets store a checksum
+     * of their values. Other settings, such as the pause between polls, may differ between a run and its deployment.
+     */
+    public List<String> selection() {
+        return List.of(("connection.url connection.user catalog.pattern schema.pattern table.patterns table.whitelist"
+                        + " table.include.list query index.names input.path input.file.pattern")
+                .split(" "));
+    }
+
+    /** Returns the file on a disk or in a bucket that an offset lies in. */
+    public Optional<String> fileOf(Map<String, ? extends @Nullable Object> offset) {
+        return Optional.empty();
+    }
+
+    /** Returns the table behind a source partition, if the source has several. */
+    public Optional<Origin> originOf(Map<String, String> config, Map<String, ? extends @Nullable Object> partition) {
+        return Optional.empty();
+    }
+}
