@@ -343,6 +343,8 @@ class PostgresDescribedCopyTest extends DescribedCopySuite {
 
         assertThatThrownBy(copy::run).hasMessageContaining("in another schema of the source");
         assertThat(rows("select * from t")).containsExactly("archive");
+        copy.topics.get("t").remove(0);
+        assertThat(copy.check()).as("a mirror may take it over").isEmpty();
     }
 
     @Test

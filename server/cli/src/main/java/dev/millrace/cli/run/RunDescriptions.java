@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,19 +46,22 @@ public final class RunDescriptions implements Descriptions {
             Map<String, List<DescribedTopic>> answers,
             Map<String, StoredQuery> queries,
             Map<String, Map<String, Object>> claims) {
+        /** The file of an earlier release has no claims. Its answers tell which topics the sources have written. */
         Kept {
-            claims = Objects.requireNonNullElse(claims, Map.of());
+            if (claims == null) {
+                claims = new TreeMap<>();
+                for (var answer : answers.entrySet()) {
+                    Map<String, Object> written = new TreeMap<>();
+                    answer.getValue().forEach(table -> written.put(Mirror.TABLE_PREFIX + table.topic(), Map.of()));
+                    claims.put(answer.getKey(), written);
+                }
+            }
         }
 
-        /** Without claims, as after an upgrade, the last answer tells which topics a mirror has written. */
         OffsetStorageReader offsetsOf(String source) {
             Map<Object, Object> offsets = new HashMap<>();
-            claims.getOrDefault(source, Map.of())
+            claims.getOrDefault(requestTo(source), Map.of())
                     .forEach((name, offset) -> offsets.put(Map.of(Mirror.PARTITION, name), offset));
-            if (offsets.isEmpty()) {
-                answers.getOrDefault(new Request(Map.of(ConnectorDefinition.NAME, source), null).toString(), List.of())
-                        .forEach(table -> offsets.put(Mirror.tablePartition(table.topic()), Map.of()));
-            }
             return new StoredOffsets(offsets);
         }
 
@@ -130,7 +132,7 @@ public final class RunDescriptions implements Descriptions {
     }
 
     OffsetStorageReader offsetsOf(String source) {
-        return (kept.claims().containsKey(source) ? kept : ofLastRun()).offsetsOf(source);
+        return (kept.claims().containsKey(requestTo(source)) ? kept : ofLastRun()).offsetsOf(source);
     }
 
     /** Returns the stored topics of each source, for a pipeline whose runs have had the default data folder. */
@@ -138,6 +140,10 @@ public final class RunDescriptions implements Descriptions {
         String name = declared.name();
         return source -> (name == null ? Kept.empty() : read(DataDirectory.defaultFor(name, Map.of(), "", Set.of())))
                 .offsetsOf(source);
+    }
+
+    private static String requestTo(String source) {
+        return new Request(Map.of(ConnectorDefinition.NAME, source), null).toString();
     }
 
     private Kept ofLastRun() {
@@ -166,7 +172,7 @@ public final class RunDescriptions implements Descriptions {
                     .byPartition()
                     .forEach((partition, offset) ->
                             claims.put(String.valueOf(((Map<?, ?>) partition).get(Mirror.PARTITION)), offset));
-            if (!claims.isEmpty() && !claims.equals(kept.claims().put(source, claims))) {
+            if (!claims.isEmpty() && !claims.equals(kept.claims().put(requestTo(source), claims))) {
                 store();
             }
         }

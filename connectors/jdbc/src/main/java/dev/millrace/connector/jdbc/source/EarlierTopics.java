@@ -26,7 +26,7 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
     /** Returns the forms of those tables that were read, among some with the same plain target. */
     Map<QualifiedName, Form> of(List<QualifiedName> rivals, BiPredicate<QualifiedName, Form> isFree) {
         Map<QualifiedName, Form> forms = new HashMap<>();
-        if (!config.isMirror) {
+        if (!config.isMirror && !wasWritten(rivals.get(0), Form.PLAIN)) {
             List<QualifiedName> begun = begun(rivals);
             begun.forEach(table -> forms.put(table, TopicNames.preferred(table, begun)));
             forms.entrySet().removeIf(each -> !isFree.test(each.getKey(), each.getValue()));
@@ -50,7 +50,7 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
         return forms;
     }
 
-    /** Returns whether a mirror has written such a topic. */
+    /** Returns whether the offsets name such a topic. */
     boolean wasWritten(QualifiedName table, Form form) {
         String topic = config.topics.prefix() + config.topics.spelling(table, form);
         return hasOffset(List.of(Map.of(Mirror.PARTITION, topic), Mirror.tablePartition(topic)));

@@ -94,15 +94,24 @@ final class TableTopics {
      * their key while it tells the rows apart.
      */
     ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
-        Form form = table == null ? null : formOf(table);
-        TopicClaim claim = table == null || form == null ? null : claim(table, form);
-        boolean keepsKey =
-                claim != null && relation.primaryKey().isEmpty() && relations.isUnique(relation, claim.key());
-        List<String> lostKey = claim != null && keepsKey ? claim.key() : List.of();
-        if (table != null && form != null && claim != null && config.isMirror && !keepsKey) {
+        return new ScanPlanner(
+                config,
+                relations.session().dialect(),
+                table,
+                relation,
+                table == null ? List.of() : lostKey(table, relation));
+    }
+
+    private List<String> lostKey(QualifiedName table, Relation relation) {
+        Form form = Objects.requireNonNullElse(formOf(table), Form.PLAIN);
+        TopicClaim claim = claim(table, form);
+        if (claim != null && relation.primaryKey().isEmpty() && relations.isUnique(relation, claim.key())) {
+            return claim.key();
+        }
+        if (claim != null && config.isMirror) {
             put(table, form, claim.with(table, relation.primaryKey()));
         }
-        return new ScanPlanner(config, relations.session().dialect(), table, relation, lostKey);
+        return List.of();
     }
 
     private void load(List<QualifiedName> tables) {

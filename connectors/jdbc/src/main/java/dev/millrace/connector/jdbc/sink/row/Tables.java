@@ -98,7 +98,7 @@ public final class Tables {
         try {
             return described == null
                     ? rules.names().of(record)
-                    : described.place(rules.names().of(record), record, isMirrored(record));
+                    : described.place(rules.names().of(record), record);
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
@@ -238,7 +238,7 @@ public final class Tables {
             Catalog.Table table = found == null ? alterations().create(shape) : found;
             used.add(table.name());
             if (described != null) {
-                described.onFound(rules.names().of(shape.record()), shape.record(), table);
+                described.onFound(rules.names().of(shape.record()), shape.record(), table, isMirrored(shape.record()));
             }
             ChangedColumns changes = described != null && separatesKeys() && isMirrored(shape.record())
                     ? described.changedColumns()

@@ -210,9 +210,8 @@ public final class DescribedTables {
      * Returns the table of a record. A copy stays where it has begun.
      *
      * @param wanted the table by the settings alone
-     * @param isMirrored whether the topic deletes the rows of a table that another has taken it over from
      */
-    public TableName place(TableName wanted, SinkRecord record, boolean isMirrored) throws ValueException {
+    public TableName place(TableName wanted, SinkRecord record) throws ValueException {
         DefinedTable defined = definedIn(record);
         TableNote note = notes.of(wanted);
         boolean isNamesake = note != null && defined != null && note.isOfNamesake(defined.table());
@@ -224,25 +223,12 @@ public final class DescribedTables {
             return wanted;
         }
         TableName ofSource = placeOf(defined.table(), wanted);
-        Catalog.Table usual = ofSource == null && !isNamesake ? null : statements.find(wanted);
-        boolean isTaken = isOfNamesake(usual, defined.table());
-        if (ofSource == null) {
-            if (isTaken
-                    && !isMirrored
-                    && note != null
-                    && note.origin().topic().equals(record.originalTopic())
-                    && statements.hasRows(note.name())) {
-                throw new ConnectException(
-                        "table " + wanted
-                                + " has the rows of a table with that name in another schema of the source; rename or empty it, or leave the new table out");
-            }
+        if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
             return wanted;
         }
-        if (isOfNamesake(statements.find(ofSource), defined.table())) {
-            return wanted;
-        }
+        Catalog.Table usual = statements.find(wanted);
         boolean isBegun = topicsBegun.contains(record.originalTopic());
-        if (usual == null || isTaken || (!isBegun && statements.find(ofSource) != null)) {
+        if (usual == null || isOfNamesake(usual, defined.table()) || (!isBegun && statements.find(ofSource) != null)) {
             return ofSource;
         }
         if (!isBegun && note == null && warned.add(wanted)) {
@@ -323,16 +309,23 @@ public final class DescribedTables {
         growth.forget();
     }
 
-    /** Takes note of a table that exists, before its first row. */
-    public void onFound(TableName wanted, SinkRecord record, Catalog.Table table) throws ValueException {
+    /** Takes note of a table that exists, before its first row. Only a mirror's topic deletes the rows of a former source. */
+    public void onFound(TableName wanted, SinkRecord record, Catalog.Table table, boolean isMirrored)
+            throws ValueException {
         DefinedTable defined = definedIn(record);
         Optional.ofNullable(notes.of(wanted)).ifPresent(known -> growth.settle(known.name()));
         TableNote note = notes.of(wanted);
-        if (note == null
-                || !note.name().equals(table.name())
-                || (defined != null
-                        && note.origin().topic().equals(record.originalTopic())
-                        && note.isOfNamesake(defined.table()))) {
+        boolean isKnown = note != null && note.name().equals(table.name());
+        boolean hasOtherSource = note != null
+                && defined != null
+                && note.origin().topic().equals(record.originalTopic())
+                && note.isOfNamesake(defined.table());
+        if (isKnown && hasOtherSource && !isMirrored && statements.hasRows(table.name())) {
+            throw new ConnectException(
+                    "table " + wanted
+                            + " has the rows of a table with that name in another schema of the source; rename or empty it, or leave the new table out");
+        }
+        if (note == null || !isKnown || hasOtherSource) {
             // A copy with other arguments has another name. It takes over the work that the first has left.
             TableNote other = growth.maker(table.name());
             if (other != null
