@@ -19,6 +19,8 @@ final class CatalogWorkload {
 
     private static final List<String> NAMES = List.of("orders", "items", "visits");
     private static final List<String> TENANTS = List.of("north", "south");
+    private static final List<String> FURTHER_COLUMNS =
+            List.of("", ", note int NOT NULL DEFAULT 7", ", note varchar(9) DEFAULT 'x'");
 
     private final Handle database;
     private final boolean isPostgres;
@@ -74,17 +76,17 @@ final class CatalogWorkload {
             run("UPDATE " + table + " SET v = " + ++lastValue + " WHERE id % 3 = " + random.nextInt(3));
             String row = "(" + lastValue + ", 0)";
             boolean repeats = keyOf(table).isEmpty() && random.nextInt(4) == 0;
-            run("INSERT INTO " + table + " VALUES " + row + (repeats ? ", " + row : ""));
+            run("INSERT INTO " + table + " (id, v) VALUES " + row + (repeats ? ", " + row : ""));
         }
     }
 
     private void create(Table table) {
         run("CREATE SCHEMA IF NOT EXISTS " + table.schema());
-        run("CREATE TABLE " + table + " (id int NOT NULL, v int NOT NULL)");
+        run("CREATE TABLE " + table + " (id int NOT NULL, v int NOT NULL" + any(FURTHER_COLUMNS) + ")");
         if (isPostgres) { // Lets a published table take updates right after it has lost its key.
             run("ALTER TABLE " + table + " REPLICA IDENTITY FULL");
         }
-        run("INSERT INTO " + table + " VALUES (0, " + ++lastValue + "), (1, 1)");
+        run("INSERT INTO " + table + " (id, v) VALUES (0, " + ++lastValue + "), (1, 1)");
         if (random.nextInt(4) > 0) {
             changeKey(table);
         }

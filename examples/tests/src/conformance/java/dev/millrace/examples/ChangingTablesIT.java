@@ -126,17 +126,18 @@ class ChangingTablesIT {
         return flatNames.getOrDefault(table, isQualified ? qualified : table.name());
     }
 
-    /** Returns the name of the target's table. */
+    /** Compares the source's columns as text, since a target keeps former columns and wider types. Returns the name of the target's table. */
     private String awaitEqual(String source, Table table, String target, Supplier<String> name) {
-        List<Map<String, Object>> expected = rows(source, table.toString());
-        waiting().untilAsserted(() -> assertThat(rows(target, name.get()))
+        List<Map<String, Object>> expected = rows(source, "*", table.toString());
+        String columns = String.join(", ", expected.get(0).keySet());
+        waiting().untilAsserted(() -> assertThat(rows(target, columns, name.get()))
                 .as("%s in %s, see %s", table, target, folder)
-                .isEqualTo(expected));
+                .hasToString(expected.toString()));
         return name.get();
     }
 
-    private static List<Map<String, Object>> rows(String url, String table) {
-        return Sql.rows(url, "SELECT id, v FROM " + table + " ORDER BY id, v");
+    private static List<Map<String, Object>> rows(String url, String columns, String table) {
+        return Sql.rows(url, "SELECT " + columns + " FROM " + table + " ORDER BY id, v");
     }
 
     /** The target lacks a new table at first. */

@@ -158,6 +158,7 @@ class TableTopicsTest extends LogFixture {
         topicsOf("\"Users\"");
         sql("alter table \"Users\" rename to users");
         assertThat(topicsOf("users")).containsExactly("Users");
+        assertThat(read()).map(row -> row.valueSchema().name()).containsOnly("Users");
         create("\"Users\"");
 
         assertThat(topicsOf("users", "\"Users\""))

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.RowReader;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.Table;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
@@ -21,8 +22,9 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
         boolean enforcesTypes = planner.dialect().types().enforcesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
+        TableName table = relation.table();
         RowReader reader = new RowReader(
-                relation.table(),
+                table == null ? null : TableName.in(table.schema(), topic.rowName()),
                 planner.keyColumns(),
                 planner.dialect().types(),
                 config.types,

@@ -251,8 +251,7 @@ final class TableTopics {
     private Topic topicOf(QualifiedName table) {
         Form form = Objects.requireNonNullElse(formOf(table), Form.PLAIN);
         TopicClaim claim = claim(table, form);
-        return claim == null || config.tables.namesEach()
-                ? names.topic(table.name().table(), form, names.spelling(table, form))
-                : names.topic(claim.first().table(), form, claim.spelling());
+        String spelling = claim == null || config.tables.namesEach() ? names.spelling(table, form) : claim.spelling();
+        return names.topic((claim == null ? table.name() : claim.first()).table(), form, spelling);
     }
 }

@@ -19,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 record TopicNames(String prefix, String format, boolean keepsNames, TableFilter filter) {
 
-    /** The topic of a table or of the query, and the header for its records. */
-    record Topic(String name, @Nullable Header table) {}
+    /**
+     * The topic of a table or of the query.
+     *
+     * @param table the header for its records
+     * @param rowName the name of its rows' schema, which a schema registry does not let change; empty for the query
+     */
+    record Topic(String name, @Nullable Header table, String rowName) {}
 
     static final String TABLE = "${table}";
     private static final String SCHEMA = "${schema}";
@@ -42,7 +47,7 @@ record TopicNames(String prefix, String format, boolean keepsNames, TableFilter 
     }
 
     Topic ofQuery() {
-        return new Topic(prefix, null);
+        return new Topic(prefix, null, "");
     }
 
     /** The forms of a topic's name. Each but the first is for a table whose name another one has too. */
@@ -88,7 +93,7 @@ record TopicNames(String prefix, String format, boolean keepsNames, TableFilter 
 
     Topic topic(String table, Form form, String spelling) {
         boolean hasHeader = keepsNames && (form == Form.PLAIN || form == Form.WITH_HASH);
-        return new Topic(prefix + spelling, hasHeader ? TableHeader.header(table, spelling) : null);
+        return new Topic(prefix + spelling, hasHeader ? TableHeader.header(table, spelling) : null, table);
     }
 
     /** Returns the form that a table gets if it is free, beside these tables with the same plain target. */
