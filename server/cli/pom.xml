@@ -56,6 +56,13 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-connector-csv</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Its version would replace the one in lib. -->
+        <exclusion>
+          <groupId>commons-codec</groupId>
+          <artifactId>commons-codec</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.millrace</groupId>
@@ -66,6 +73,13 @@
       <groupId>dev.millrace</groupId>
       <artifactId>millrace-connector-elasticsearch</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <!-- Its version would replace the one in lib. -->
+        <exclusion>
+          <groupId>commons-codec</groupId>
+          <artifactId>commons-codec</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

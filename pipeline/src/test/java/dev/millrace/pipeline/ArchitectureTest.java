@@ -1,12 +1,17 @@
 package dev.millrace.pipeline;
 
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import dev.millrace.testing.ConnectorNames;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 @AnalyzeClasses(packages = "dev.millrace.pipeline", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -45,5 +50,21 @@ class ArchitectureTest {
                             PACKAGES.subList(i, PACKAGES.size()).toArray(String[]::new));
         }
         return layers;
+    }
+
+    @ArchTest
+    static void only_plugins_know_connectors(JavaClasses unused) throws IOException {
+        assertThat(ConnectorNames.in(Path.of("")))
+                .as("ask the connector's end for a trait instead")
+                .isSubsetOf(
+                        // Examples in messages.
+                        "PipelineFile csv",
+                        "PipelineKeys csv",
+                        "PipelineKeys jdbc:sqlite",
+                        "Sections csv",
+                        // A note on the slot that Debezium leaves behind.
+                        "PurgeReport postgres",
+                        // Queries have the types of PostgreSQL.
+                        "SqlTypes postgres");
     }
 }

@@ -55,24 +55,29 @@ public final class ConfiguredPlugins {
 
     /** Returns the declaration of the source that runs for a config. */
     public SourceEnd source(Map<String, String> connector) {
-        return ends().describing(withClassName(connector));
+        return ends().describing(withClassName(PluginType.SOURCE, connector).orElse(connector));
     }
 
     /** Returns the declaration of the source or sink that runs for a config. */
     public ConnectorEnd end(Map<String, String> connector) {
-        return connector(connector).type() == PluginType.SINK
-                ? ends().sink(withClassName(connector))
-                : source(connector);
+        return withClassName(PluginType.SINK, connector)
+                .map(ends()::sink)
+                .map(ConnectorEnd.class::cast)
+                .orElseGet(() -> source(connector));
     }
 
     public boolean has(Map<String, String> connector, Trait trait) {
         return end(connector).traits(connector).contains(trait);
     }
 
-    private Map<String, String> withClassName(Map<String, String> connector) {
-        Map<String, String> named = new HashMap<>(connector);
-        named.put(ConnectorDefinition.CONNECTOR_CLASS, connector(connector).className());
-        return named;
+    /** Returns a config with the full name of its class; nothing if this worker has no such plugin. */
+    private Optional<Map<String, String>> withClassName(PluginType type, Map<String, String> connector) {
+        String typed = connector.getOrDefault(ConnectorDefinition.CONNECTOR_CLASS, "");
+        return Optional.ofNullable(plugins.find(type, typed)).map(plugin -> {
+            Map<String, String> named = new HashMap<>(connector);
+            named.put(ConnectorDefinition.CONNECTOR_CLASS, plugin.className());
+            return named;
+        });
     }
 
     /**

@@ -102,22 +102,7 @@ public record Pipeline(
                         .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
     }
 
-    public Pipeline withTopics(Map<String, Topic> others) {
-        return with(others, connectors, parallelism);
-    }
-
-    public Pipeline withParallelism(Parallelism other) {
-        return with(topics, connectors, other);
-    }
-
-    public Pipeline withConnectors(Map<String, Map<String, String>> others) {
-        return with(topics, others, parallelism);
-    }
-
-    private Pipeline with(
-            Map<String, Topic> otherTopics,
-            Map<String, Map<String, String>> otherConnectors,
-            Parallelism otherParallelism) {
+    public Pipeline with(Map<String, Topic> otherTopics, Parallelism otherParallelism) {
         return new Pipeline(
                 name,
                 directory,
@@ -126,7 +111,7 @@ public record Pipeline(
                 format,
                 classPath,
                 otherTopics,
-                otherConnectors,
+                connectors,
                 jobs,
                 errors,
                 show,

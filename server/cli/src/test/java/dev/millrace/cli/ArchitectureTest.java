@@ -2,11 +2,17 @@ package dev.millrace.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.millrace.testing.ConnectorNames;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 
 @AnalyzeClasses(packages = "dev.millrace.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -92,4 +98,16 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule commands_know_no_console =
             noClasses().should().dependOnClassesThat().resideInAPackage("dev.millrace.console..");
+
+    @ArchTest
+    static void only_plugins_know_connectors(JavaClasses unused) throws IOException {
+        String helpAndSamples =
+                "(CopyCommand|DataOptions|PreviewCommand) (csv|jsonl|parquet|elasticsearch|s3:)|(Example|WarmUpPipeline) csv";
+        String silencedLoggers = "(RunCheck|RunDescriptions) mariadb";
+        for (String module : List.of("cli", "console", "manual", "operations", "process")) {
+            assertThat(ConnectorNames.in(Path.of("..", module)))
+                    .as("ask the connector's end for a trait instead")
+                    .allMatch(name -> name.matches(helpAndSamples) || name.matches(silencedLoggers));
+        }
+    }
 }

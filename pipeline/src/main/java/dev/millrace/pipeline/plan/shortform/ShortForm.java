@@ -118,7 +118,7 @@ public final class ShortForm {
         pipeline.connectors().values().stream()
                 .filter(Part::isSink)
                 .forEach(sink -> retention.addAppending(Subscription.in(sink, written)));
-        return pipeline.withTopics(completeTopics(pipeline.errors())).withParallelism(division.result());
+        return pipeline.with(completeTopics(pipeline.errors()), division.result());
     }
 
     private Map<String, Pipeline.Topic> completeTopics(Pipeline.Errors errors) {
