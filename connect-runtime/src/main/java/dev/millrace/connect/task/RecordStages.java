@@ -2,13 +2,13 @@ package dev.millrace.connect.task;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.millrace.rows.Causes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * stage}, and the record's parts, {@code dropped} or {@code error}.
  */
 public final class RecordStages {
-
-    private static final int CAUSES_MAX = 8;
 
     private final List<String> aliases;
     private final UnaryOperator<String> hide;
@@ -89,8 +87,7 @@ public final class RecordStages {
 
     /** Returns the messages of an error and its causes in one line, each once. */
     public static String reason(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
+        return Causes.of(error)
                 .map(cause -> Objects.requireNonNullElse(
                         cause.getMessage(), cause.getClass().getSimpleName()))
                 .map(message -> message.replaceAll("\\s+", " ").replaceFirst("[: ]+$", ""))

@@ -5,6 +5,7 @@ import dev.millrace.connect.plugin.PluginExitError;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.OutputType;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.rows.Causes;
 import dev.millrace.streams.Job;
 import dev.millrace.streams.JobContext;
 import dev.millrace.streams.StreamsApplication;
@@ -21,12 +22,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -144,7 +143,7 @@ record BuiltJob(
     }
 
     private static boolean isRefusal(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+        return Causes.of(error)
                 .anyMatch(cause -> cause instanceof AuthorizationException || cause instanceof AuthenticationException);
     }
 }

@@ -1,22 +1,18 @@
 package dev.millrace.pipeline.job;
 
-import java.util.Objects;
+import dev.millrace.rows.Causes;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the place of a failure in the code of a job. */
 public final class JobFrames {
 
-    /** Causes may form a cycle. */
-    private static final int CAUSES_MAX = 20;
-
     private JobFrames() {}
 
     /** Returns the innermost call in the job's class or in its package, such as {@code Sales.java:12}. */
     public static Optional<String> place(Throwable failure, String jobClass) {
 
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
+        return Causes.of(failure)
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> frame.getFileName() != null && isOwn(frame.getClassName(), jobClass))
                 .findFirst()

@@ -5,12 +5,11 @@ import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.rows.Causes;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,8 +95,7 @@ public final class Notifier implements AutoCloseable {
             }
             return true;
         } catch (RuntimeException e) {
-            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                    .anyMatch(AuthorizationException.class::isInstance)) {
+            if (Causes.include(e, AuthorizationException.class)) {
                 LOG.debug("A worker without the right to the history has no pipelines: error={}", e.toString());
             } else if (closed.getCount() > 0) {
                 changed.set(true);

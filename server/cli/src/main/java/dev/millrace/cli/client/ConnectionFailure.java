@@ -1,10 +1,10 @@
 package dev.millrace.cli.client;
 
+import dev.millrace.rows.Causes;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Words the failure of a request that got no answer. The JDK tells most causes by their text alone. */
@@ -18,16 +18,16 @@ final class ConnectionFailure {
 
     private static String line(WorkerAddress address, IOException failure) {
         String reason = Objects.requireNonNullElse(failure.getMessage(), "can't connect");
-        if (causes(failure).anyMatch(CertificateException.class::isInstance)) {
+        if (Causes.of(failure).anyMatch(CertificateException.class::isInstance)) {
             String detail =
-                    causes(failure).reduce(failure, (outer, inner) -> inner).getMessage();
+                    Causes.of(failure).reduce(failure, (outer, inner) -> inner).getMessage();
             return "the certificate of " + address + " is not trusted (" + detail
                     + "): check the host name, and ssl.truststore.* in the file of --command-config";
         }
         if (reason.contains("SSL message")) {
             return address + " does not speak TLS: write http://";
         }
-        if (causes(failure).anyMatch(SSLException.class::isInstance)) {
+        if (Causes.of(failure).anyMatch(SSLException.class::isInstance)) {
             return "the TLS handshake with " + address + " has failed (" + reason
                     + "): check ssl.keystore.* in the file of --command-config";
         }
@@ -39,9 +39,5 @@ final class ConnectionFailure {
         }
         return "no answer from " + address + " (" + reason
                 + "): start the worker, or name another with --url or MILLRACE_URL";
-    }
-
-    private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 }

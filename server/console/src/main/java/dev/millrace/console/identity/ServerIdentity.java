@@ -6,6 +6,7 @@ import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.groups.Groups;
+import dev.millrace.rows.Causes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -10,6 +10,7 @@ import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.operations.cluster.groups.Groups;
 import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.rows.Causes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
