@@ -24,13 +24,8 @@ public interface JobTaskContext {
      */
     Map<String, String> clientSettings(Map<?, ?> config);
 
-    /** Returns the worker's schema registry. The URL may contain a password. */
-    String schemaRegistryUrl();
-
-    /** Returns the settings of a client for that registry: its address, and its login and TLS settings if it needs them. */
-    default Map<String, String> schemaRegistrySettings() {
-        return Map.of("schema.registry.url", schemaRegistryUrl());
-    }
+    /** Returns the settings of a client for the worker's schema registry: its address, and its login and TLS settings if it needs them. */
+    Map<String, String> schemaRegistrySettings();
 
     /** Returns the local files of {@link AbstractJobConnector#CODE}, in its order. */
     List<Path> code();

@@ -98,26 +98,6 @@ final class ConsumedRecord extends SinkRecord {
             @Nullable Object key,
             @Nullable Schema valueSchema,
             @Nullable Object value,
-            @Nullable Long timestamp) {
-        return newRecord(
-                topic,
-                partition,
-                keySchema,
-                key,
-                valueSchema,
-                value,
-                timestamp,
-                headers().duplicate());
-    }
-
-    @Override
-    public SinkRecord newRecord(
-            String topic,
-            @Nullable Integer partition,
-            @Nullable Schema keySchema,
-            @Nullable Object key,
-            @Nullable Schema valueSchema,
-            @Nullable Object value,
             @Nullable Long timestamp,
             Iterable<Header> headers) {
         return new ConsumedRecord(

@@ -326,6 +326,11 @@ public final class RunningWorker implements AutoCloseable {
         return group.workers();
     }
 
+    /** Returns whether this worker has the lowest id of its group, and so does the work that only one may do. False outside the group. */
+    public boolean isFirst() {
+        return workers().stream().sorted().limit(1).anyMatch(config.workerId()::equals);
+    }
+
     WorkerGroup group() {
         return group;
     }

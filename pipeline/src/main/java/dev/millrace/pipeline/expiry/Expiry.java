@@ -8,7 +8,6 @@ import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -79,7 +78,7 @@ public final class Expiry implements AutoCloseable {
                 pauseMs = PAUSE_MS_MIN;
             }
             waitedMs += PAUSE_MS_MIN;
-            if (plan.connectors().isEmpty() || !isFirst(running)) {
+            if (plan.connectors().isEmpty() || !running.isFirst()) {
                 return;
             }
             // A run ends when one of its parts does.
@@ -96,12 +95,6 @@ public final class Expiry implements AutoCloseable {
                 LOG.warn("Old events stay, will try again: error={}", e.toString());
             }
         }
-    }
-
-    private boolean isFirst(RunningWorker running) {
-        List<String> workers = List.copyOf(running.workers());
-        return !workers.isEmpty()
-                && Collections.min(workers).equals(worker.settings().workerId());
     }
 
     private void renew(RunningWorker running) {

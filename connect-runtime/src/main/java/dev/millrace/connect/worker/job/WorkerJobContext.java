@@ -27,11 +27,6 @@ public record WorkerJobContext(
     }
 
     @Override
-    public String schemaRegistryUrl() {
-        return schemaRegistrySettings.getOrDefault("schema.registry.url", "");
-    }
-
-    @Override
     public Path stateDir() {
         return state.directory();
     }

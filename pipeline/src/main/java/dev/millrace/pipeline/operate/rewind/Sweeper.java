@@ -66,11 +66,7 @@ public final class Sweeper implements AutoCloseable {
                 long latest = running.storage().plan().image().version();
                 ticks = latest == version ? ticks : 0;
                 version = latest;
-                boolean isFirst = running.workers().stream()
-                        .sorted()
-                        .limit(1)
-                        .anyMatch(worker.settings().workerId()::equals);
-                if (isFirst && (ticks < TICKS_PER_ROUND_MAX || ticks % TICKS_PER_ROUND_MAX == 0)) {
+                if (running.isFirst() && (ticks < TICKS_PER_ROUND_MAX || ticks % TICKS_PER_ROUND_MAX == 0)) {
                     round(true);
                 }
             }
