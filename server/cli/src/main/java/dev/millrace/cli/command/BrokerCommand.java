@@ -22,10 +22,6 @@ public abstract class BrokerCommand extends ResultCommand {
 
     @Override
     protected final Result run(Invocation invocation) throws Exception {
-        if (arguments().isEmpty() && !invocation.arguments().isEmpty()) {
-            throw new UsageException(
-                    "one argument too many: " + invocation.arguments().get(0));
-        }
         Logs.hideClientRetries();
         try (var cluster = new Survey(BrokerOptions.accessOrDefault(invocation), invocation::progress)) {
             return run(invocation, cluster);

@@ -122,6 +122,10 @@ public final class Millrace {
         }
         var invocation = new Invocation(line, out, err);
         warnOfPasswords(invocation);
+        if (command.arguments().isEmpty() && !invocation.arguments().isEmpty()) {
+            throw new UsageException(
+                    "one argument too many: " + invocation.arguments().get(0));
+        }
         try {
             return command.execute(invocation);
         } catch (RuntimeException e) {

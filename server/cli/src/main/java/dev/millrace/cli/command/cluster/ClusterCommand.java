@@ -45,10 +45,6 @@ abstract class ClusterCommand extends Command {
 
     @Override
     public final int execute(Invocation invocation) throws UsageException, InterruptedException {
-        Optional<String> argument = invocation.argument();
-        if (argument.isPresent()) {
-            throw new UsageException("one argument too many: " + argument.get());
-        }
         boolean json = invocation.wantsJson();
         Logs.hideClientRetries();
         try {

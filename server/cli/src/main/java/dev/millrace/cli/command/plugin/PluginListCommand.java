@@ -39,10 +39,6 @@ public final class PluginListCommand extends ResultCommand {
 
     @Override
     protected Result run(Invocation invocation) throws UsageException, IOException {
-        if (!invocation.arguments().isEmpty()) {
-            throw new UsageException(
-                    "one argument too many: " + invocation.arguments().get(0));
-        }
         List<ListedPlugin> listed;
         try (Plugins plugins = ConnectWorker.discoverPlugins(DryRunOptions.worker(invocation))) {
             listed = PluginList.of(plugins);

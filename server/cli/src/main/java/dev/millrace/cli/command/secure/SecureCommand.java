@@ -37,10 +37,6 @@ abstract class SecureCommand extends ResultCommand {
 
     @Override
     protected final Result run(Invocation invocation) throws UsageException {
-        if (arguments().isEmpty() && !invocation.arguments().isEmpty()) {
-            throw new UsageException(
-                    "one argument too many: " + invocation.arguments().get(0));
-        }
         Path path = Path.of(invocation.value("folder").orElse(FOLDER));
         try {
             return run(invocation, new SecureFolder(path));

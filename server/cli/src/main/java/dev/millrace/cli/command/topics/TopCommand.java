@@ -51,10 +51,6 @@ public final class TopCommand extends Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
-        if (!invocation.arguments().isEmpty()) {
-            throw new UsageException(
-                    "one argument too many: " + invocation.arguments().get(0));
-        }
         boolean json = invocation.wantsJson();
         boolean live = !json && Boolean.getBoolean("millrace.terminal") && !"dumb".equals(System.getenv("TERM"));
         var interval = Duration.ofSeconds(invocation.number("interval", 1).orElse(INTERVAL_SECONDS));
