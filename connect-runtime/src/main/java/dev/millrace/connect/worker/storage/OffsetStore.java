@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +78,12 @@ public final class OffsetStore implements StorageLog.Reader {
         List<Future<?>> writes = new ArrayList<>();
         changes.forEach((partition, offset) ->
                 writes.add(log.append(topic, key(connector, partition), value(connector, offset))));
-        writes.forEach(write -> Futures.get(write, "write offsets to topic " + topic, writeTimeout));
+        try {
+            writes.forEach(write -> Futures.get(write, "write offsets to topic " + topic, writeTimeout));
+        } catch (RetriableException e) {
+            // A task would send its last record again, although only the offset is missing.
+            throw new ConnectException(e.getMessage(), e.getCause());
+        }
     }
 
     /** Returns all current offsets of a connector, by partition. */
