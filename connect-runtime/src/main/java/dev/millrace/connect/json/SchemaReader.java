@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.millrace.rows.connect.TypeNames;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.kafka.connect.data.Schema;
@@ -66,15 +67,9 @@ final class SchemaReader {
     private SchemaBuilder ofType(JsonNode json, String title) throws IOException {
         String type = text(json, "type", title);
         return switch (type) {
-            case "boolean" -> SchemaBuilder.bool();
-            case "int8" -> SchemaBuilder.int8();
-            case "int16" -> SchemaBuilder.int16();
-            case "int32" -> SchemaBuilder.int32();
-            case "int64" -> SchemaBuilder.int64();
+            case "boolean", "int8", "int16", "int32", "int64", "bytes", "string" -> TypeNames.builder(type);
             case "float" -> SchemaBuilder.float32();
             case "double" -> SchemaBuilder.float64();
-            case "bytes" -> SchemaBuilder.bytes();
-            case "string" -> SchemaBuilder.string();
             case "array" -> SchemaBuilder.array(read(json.path("items"), "the items of " + title));
             case "map" ->
                 SchemaBuilder.map(

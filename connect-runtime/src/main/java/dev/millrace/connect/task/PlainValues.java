@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -45,12 +46,12 @@ public final class PlainValues {
         }
         if (value instanceof Map<?, ?> map) {
             ObjectNode object = NODES.objectNode();
-            map.forEach((key, item) -> object.set(String.valueOf(key), json(items(schema), item)));
+            map.forEach((key, item) -> object.set(String.valueOf(key), json(Fields.valueSchema(schema), item)));
             return object;
         }
         if (value instanceof Collection<?> list) {
             ArrayNode array = NODES.arrayNode();
-            list.forEach(item -> array.add(json(items(schema), item)));
+            list.forEach(item -> array.add(json(Fields.valueSchema(schema), item)));
             return array;
         }
         return value == null ? NODES.nullNode() : scalar(schema, value);
@@ -76,12 +77,6 @@ public final class PlainValues {
         } catch (ValueException e) {
             return json(schema, value); // A value without such a meaning is shown as it is.
         }
-    }
-
-    private static @Nullable Schema items(@Nullable Schema schema) {
-        return schema != null && (schema.type() == Schema.Type.MAP || schema.type() == Schema.Type.ARRAY)
-                ? schema.valueSchema()
-                : null;
     }
 
     private static JsonNode scalar(@Nullable Schema schema, Object value) {

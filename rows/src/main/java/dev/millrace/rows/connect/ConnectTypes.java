@@ -3,10 +3,14 @@ package dev.millrace.rows.connect;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
@@ -119,5 +123,37 @@ public final class ConnectTypes {
                 type.type() == Schema.Type.STRUCT ? type.fields() : null,
                 Fields.keySchema(type),
                 Fields.valueSchema(type));
+    }
+
+    /** Returns a new map with the fields of a struct, the {@code key} and {@code value} of a map, or the {@code value} of an array. */
+    public static Map<String, Schema> members(Schema type) {
+        Map<String, Schema> members = new LinkedHashMap<>();
+        if (type.type() == Schema.Type.MAP) {
+            members.put("key", type.keySchema());
+        }
+        if (type.type() == Schema.Type.STRUCT) {
+            type.fields().forEach(field -> members.put(field.name(), field.schema()));
+        } else if (!type.type().isPrimitive()) {
+            members.put("value", type.valueSchema());
+        }
+        return members;
+    }
+
+    /** Returns a schema with other {@link #members}, and so without a default. */
+    public static Schema withMembers(Schema type, Map<String, Schema> members) {
+        List<Field> fields = new ArrayList<>();
+        members.forEach((name, member) -> fields.add(new Field(name, fields.size(), member)));
+        boolean isStruct = type.type() == Schema.Type.STRUCT;
+        return new ConnectSchema(
+                type.type(),
+                type.isOptional(),
+                null,
+                type.name(),
+                type.version(),
+                type.doc(),
+                type.parameters(),
+                isStruct ? fields : null,
+                isStruct ? null : members.get("key"),
+                isStruct ? null : members.get("value"));
     }
 }

@@ -52,11 +52,11 @@ public final class Fields {
         return null;
     }
 
-    static @Nullable Schema keySchema(@Nullable Schema map) {
+    public static @Nullable Schema keySchema(@Nullable Schema map) {
         return map != null && map.type() == Schema.Type.MAP ? map.keySchema() : null;
     }
 
-    static @Nullable Schema valueSchema(@Nullable Schema container) {
+    public static @Nullable Schema valueSchema(@Nullable Schema container) {
         return container != null && (container.type() == Schema.Type.MAP || container.type() == Schema.Type.ARRAY)
                 ? container.valueSchema()
                 : null;

@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect;
 
+import static dev.millrace.rows.connect.ConnectTypes.members;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.ValueException;
@@ -82,19 +83,6 @@ public record TableDescription(Schema columns, List<String> key) {
             words.addAll(List.of(VERSION, type.version().toString()));
         }
         return words;
-    }
-
-    private static Map<String, Schema> members(Schema type) {
-        Map<String, Schema> members = new LinkedHashMap<>();
-        if (type.type() == Schema.Type.STRUCT) {
-            type.fields().forEach(field -> members.put(field.name(), field.schema()));
-            return members;
-        }
-        if (type.type() == Schema.Type.MAP) {
-            members.put("key", type.keySchema());
-        }
-        members.put("value", type.valueSchema());
-        return members;
     }
 
     private static String part(List<String> words) {

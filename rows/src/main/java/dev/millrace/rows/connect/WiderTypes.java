@@ -1,5 +1,6 @@
 package dev.millrace.rows.connect;
 
+import static dev.millrace.rows.connect.ConnectTypes.members;
 import static dev.millrace.rows.connect.ConnectTypes.scale;
 import static dev.millrace.rows.type.ValueType.BYTES;
 import static dev.millrace.rows.type.ValueType.DATE;
@@ -18,15 +19,14 @@ import dev.millrace.rows.infer.Typing;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the schema that holds the values of two others: their {@linkplain ValueType#widerWith wider type}, with enough digits. */
@@ -39,9 +39,7 @@ public final class WiderTypes {
         LARGE;
 
         public Schema on(Schema scalar) {
-            return copy(scalar, scalar.isOptional(), true)
-                    .parameter(name(), "true")
-                    .build();
+            return withParameters(scalar, parameters -> parameters.put(name(), "true"));
         }
 
         public boolean isOn(Schema schema) {
@@ -117,31 +115,18 @@ public final class WiderTypes {
                         : fitsFloat64(first) && fitsFloat64(second) ? Schema.FLOAT64_SCHEMA : Schema.STRING_SCHEMA;
             case DECIMAL -> decimal(first, second);
             case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> time(first, second, wide);
-            case STRUCT -> struct(first, second);
-            case ARRAY ->
-                SchemaBuilder.array(of(first.valueSchema(), second.valueSchema()))
-                        .build();
-            case MAP ->
-                SchemaBuilder.map(
-                                of(first.keySchema(), second.keySchema()),
-                                of(first.valueSchema(), second.valueSchema()))
-                        .build();
+            case STRUCT, ARRAY, MAP -> nested(first, second);
             default -> one == other ? first : wide == JSON ? TypeNames.optional("json") : Schema.STRING_SCHEMA;
         };
     }
 
-    private static Schema struct(Schema first, Schema second) {
-        Map<String, Schema> fields = new LinkedHashMap<>();
-        for (Field field : first.fields()) {
-            Field other = second.field(field.name());
-            fields.put(
-                    field.name(),
-                    other == null ? withOptional(field.schema(), true) : of(field.schema(), other.schema()));
-        }
-        second.fields().forEach(field -> fields.putIfAbsent(field.name(), withOptional(field.schema(), true)));
-        SchemaBuilder struct = named(SchemaBuilder.struct(), first, true);
-        fields.forEach(struct::field);
-        return struct.build();
+    /** A field that only one of two structs has becomes optional. */
+    private static Schema nested(Schema first, Schema second) {
+        Map<String, Schema> all = members(first);
+        Map<String, Schema> others = members(second);
+        all.replaceAll((name, own) -> others.containsKey(name) ? of(own, others.get(name)) : withOptional(own, true));
+        others.forEach((name, other) -> all.putIfAbsent(name, withOptional(other, true)));
+        return ConnectTypes.withMembers(first, all);
     }
 
     private static Schema decimal(Schema first, Schema second) {
@@ -202,34 +187,21 @@ public final class WiderTypes {
 
     /** Returns the schema for records. */
     public static Schema withoutMarks(Schema schema) {
-        return copy(schema, schema.isOptional(), false).build();
+        Map<String, Schema> members = members(schema);
+        members.replaceAll((name, member) -> withoutMarks(member));
+        List<String> marks = Stream.of(Mark.values()).map(Mark::name).toList();
+        return withParameters(ConnectTypes.withMembers(schema, members), all -> marks.forEach(all::remove));
     }
 
     private static Schema withOptional(Schema schema, boolean isOptional) {
         return schema.isOptional() == isOptional
                 ? schema
-                : copy(schema, isOptional, true).build();
+                : ConnectTypes.copy(schema, isOptional, null, schema.parameters());
     }
 
-    private static SchemaBuilder copy(Schema schema, boolean isOptional, boolean keepsMarks) {
-        UnaryOperator<Schema> member = keepsMarks ? UnaryOperator.identity() : WiderTypes::withoutMarks;
-        SchemaBuilder copy =
-                switch (schema.type()) {
-                    case ARRAY -> SchemaBuilder.array(member.apply(schema.valueSchema()));
-                    case MAP -> SchemaBuilder.map(member.apply(schema.keySchema()), member.apply(schema.valueSchema()));
-                    default -> SchemaBuilder.type(schema.type());
-                };
-        if (schema.type() == Schema.Type.STRUCT) {
-            schema.fields().forEach(field -> copy.field(field.name(), member.apply(field.schema())));
-        }
-        return named(isOptional ? copy.optional() : copy, schema, keepsMarks);
-    }
-
-    private static SchemaBuilder named(SchemaBuilder builder, Schema like, boolean keepsMarks) {
-        Map<String, String> parameters = new LinkedHashMap<>(like.parameters() == null ? Map.of() : like.parameters());
-        if (!keepsMarks) {
-            Stream.of(Mark.values()).map(Mark::name).forEach(parameters::remove);
-        }
-        return builder.name(like.name()).version(like.version()).parameters(parameters);
+    private static Schema withParameters(Schema schema, Consumer<Map<String, String>> change) {
+        Map<String, String> parameters = new LinkedHashMap<>(Objects.requireNonNullElse(schema.parameters(), Map.of()));
+        change.accept(parameters);
+        return ConnectTypes.copy(schema, schema.isOptional(), parameters.isEmpty() ? null : parameters);
     }
 }

@@ -2,9 +2,7 @@ package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.Fields;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
@@ -89,23 +87,9 @@ final class FieldAccess {
     private Schema changed(Change change) {
         Schema schema = schemas.get(change);
         if (schema == null) {
-            Schema struct = change.struct();
-            Map<String, Schema> types = new LinkedHashMap<>();
-            struct.fields().forEach(field -> types.put(field.name(), field.schema()));
+            Map<String, Schema> types = ConnectTypes.members(change.struct());
             types.compute(change.name(), (name, before) -> change.field());
-            List<Field> fields = new ArrayList<>();
-            types.forEach((name, type) -> fields.add(new Field(name, fields.size(), type)));
-            schema = new ConnectSchema(
-                    Schema.Type.STRUCT,
-                    struct.isOptional(),
-                    null,
-                    struct.name(),
-                    struct.version(),
-                    struct.doc(),
-                    struct.parameters(),
-                    fields,
-                    null,
-                    null);
+            schema = ConnectTypes.withMembers(change.struct(), types);
             schemas.put(change, schema);
         }
         return schema;

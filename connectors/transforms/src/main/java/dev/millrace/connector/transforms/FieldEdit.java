@@ -1,11 +1,12 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.connect.ConnectTypes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.connector.ConnectRecord;
-import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
@@ -74,17 +75,7 @@ final class FieldEdit {
                 ? eachItem(new SchemaAndValue(before, null), change).schema()
                 : after;
         return new SchemaAndValue(
-                new ConnectSchema(
-                        Schema.Type.ARRAY,
-                        schema.isOptional(),
-                        null,
-                        schema.name(),
-                        schema.version(),
-                        schema.doc(),
-                        schema.parameters(),
-                        null,
-                        null,
-                        ofItems),
+                ConnectTypes.withMembers(schema, Collections.singletonMap("value", ofItems)),
                 data.value() == null ? null : items);
     }
 }

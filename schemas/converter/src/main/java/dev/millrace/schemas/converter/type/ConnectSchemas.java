@@ -4,10 +4,8 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.connect.ConnectTypes;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.avro.JsonProperties;
@@ -119,23 +117,13 @@ public final class ConnectSchemas {
             throw new ValueException("lacks the schema of its elements");
         }
         requireDepth(depth);
-        List<Field> fields = new ArrayList<>();
-        if (schema.type() == Schema.Type.STRUCT) {
-            for (Field field : schema.fields()) {
-                fields.add(new Field(field.name(), field.index(), build(field.schema(), depth + 1)));
-            }
+        Map<String, Schema> members = ConnectTypes.members(schema);
+        for (Map.Entry<String, Schema> member : members.entrySet()) {
+            member.setValue(build(member.getValue(), depth + 1));
         }
-        return new ConnectSchema(
-                schema.type(),
-                schema.isOptional(),
-                schema.defaultValue(),
-                schema.name(),
-                schema.version(),
-                schema.doc(),
-                schema.parameters() == null ? null : new LinkedHashMap<>(schema.parameters()),
-                fields,
-                schema.type() == Schema.Type.MAP ? build(schema.keySchema(), depth + 1) : null,
-                hasElements(schema) ? build(schema.valueSchema(), depth + 1) : null);
+        Map<String, String> parameters = schema.parameters() == null ? null : new LinkedHashMap<>(schema.parameters());
+        return ConnectTypes.copy(
+                ConnectTypes.withMembers(schema, members), schema.isOptional(), schema.defaultValue(), parameters);
     }
 
     /** A builder can hold itself. */
