@@ -5,6 +5,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.StorageLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +53,7 @@ final class SinkGroup implements AutoCloseable {
     }
 
     Map<TopicPartition, Long> committed() {
-        return new ClusterAdmin(admin).committed(id);
+        return new ClusterAdmin(admin, StorageLog.TIMEOUT).committed(id);
     }
 
     /** Returns the offsets after the last commit. Fails quickly without the brokers. */

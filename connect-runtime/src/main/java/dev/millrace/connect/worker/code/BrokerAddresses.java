@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.code;
 
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
+import dev.millrace.connect.worker.storage.StorageLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +41,7 @@ final class BrokerAddresses implements Supplier<List<String>> {
     @Override
     public List<String> get() {
         List<String> addresses = new ArrayList<>(bootstrapServers);
-        Collection<Node> nodes = new ClusterAdmin(admin).brokers();
+        Collection<Node> nodes = new ClusterAdmin(admin, StorageLog.TIMEOUT).brokers();
         nodes.forEach(node -> addresses.add(node.host() + ":" + node.port()));
         // A broker that advertises localhost may still listen on all interfaces, as in Apache Kafka's example files.
         List<ConfigResource> brokers = nodes.stream()

@@ -52,8 +52,9 @@ public record ClusterAdmin(Admin client, Duration timeout) {
 
     private static final Duration RECHECK = Duration.ofMillis(5);
 
+    /** Waits until the client gives up, after its {@code default.api.timeout.ms}. */
     public ClusterAdmin(Admin client) {
-        this(client, StorageLog.TIMEOUT);
+        this(client, Duration.ofNanos(Long.MAX_VALUE));
     }
 
     public Collection<Node> brokers() {

@@ -142,7 +142,7 @@ public final class StorageLog implements AutoCloseable {
         if (admin == null || closing.getCount() == 0) {
             return readTo(topic, Map.of());
         }
-        return new ClusterAdmin(admin)
+        return new ClusterAdmin(admin, TIMEOUT)
                 .offsets(partitionsOf(topic), OffsetSpec.latest(), isolation)
                 .toCompletionStage()
                 .thenCompose(ends -> readTo(topic, ends))
@@ -160,7 +160,7 @@ public final class StorageLog implements AutoCloseable {
             if (readers.containsKey(partition.topic())) {
                 Futures.get(readTo(partition.topic(), Map.of(partition, end)), "read topic " + partition.topic());
             } else if (admin != null) {
-                new ClusterAdmin(admin).awaitStable(partition, end);
+                new ClusterAdmin(admin, TIMEOUT).awaitStable(partition, end);
             }
         });
     }

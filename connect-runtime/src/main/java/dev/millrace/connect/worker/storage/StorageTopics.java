@@ -36,7 +36,7 @@ public final class StorageTopics {
 
     /** @param group the workers' group, if they have yet to join it */
     public StorageTopics(Admin admin, @Nullable String group) {
-        this.cluster = new ClusterAdmin(admin);
+        this.cluster = new ClusterAdmin(admin, StorageLog.TIMEOUT);
         this.group = group;
     }
 
