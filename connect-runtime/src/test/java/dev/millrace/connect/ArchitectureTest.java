@@ -17,6 +17,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.millrace.connect.statemachine.Deterministic;
 import dev.millrace.connect.statemachine.IoShell;
 import java.io.File;
+import java.lang.reflect.Method;
 import java.time.InstantSource;
 import java.util.Random;
 import java.util.concurrent.Executor;
@@ -173,4 +174,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.jboss..", "io.undertow..", "jakarta.servlet..");
+
+    /** The two proxies pass on calls of Kafka's own interfaces, with a plugin's class loader or at a later time. */
+    @ArchTest
+    static final ArchRule no_method_of_a_plugin_is_called_by_reflection = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(PluginProxy|ExtensionComponents)")
+            .should()
+            .callMethod(Method.class, "invoke", Object.class, Object[].class)
+            .because("rows.contract has the methods that Connect's API lacks");
 }
