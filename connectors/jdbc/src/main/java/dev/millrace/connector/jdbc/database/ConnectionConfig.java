@@ -13,10 +13,13 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.jdbi.v3.core.JdbiException;
 
 /** The settings of the connection, which source and sink share. Immutable. */
 public final class ConnectionConfig {
@@ -42,6 +45,7 @@ public final class ConnectionConfig {
     private final AbstractConfig settings;
     private final Dialect dialect;
     private final ZoneId zone;
+    private final boolean isForCheck;
     private final Map<String, String> driverProperties;
 
     /**
@@ -51,10 +55,11 @@ public final class ConnectionConfig {
      * @throws SettingException naming the setting and the remedy
      */
     public ConnectionConfig(AbstractConfig settings) {
-        this(settings, dialect(settings.getString(URL), settings.getString(DIALECT)));
+        this(settings, dialect(settings.getString(URL), settings.getString(DIALECT)), false);
     }
 
-    ConnectionConfig(AbstractConfig settings, Dialect dialect) {
+    ConnectionConfig(AbstractConfig settings, Dialect dialect, boolean isForCheck) {
+        this.isForCheck = isForCheck;
         this.settings = settings;
         this.dialect = dialect;
         this.zone = zone(settings.getString(DB_TIMEZONE));
@@ -109,8 +114,35 @@ public final class ConnectionConfig {
                         "The time zone in which moments are stored.");
     }
 
-    String url() {
-        return settings.getString(URL);
+    /** Returns the settings for a check, which connects once, and creates no embedded database. */
+    public ConnectionConfig forCheck() {
+        return new ConnectionConfig(settings, dialect, true);
+    }
+
+    /**
+     * Runs a check on the database.
+     *
+     * @param mayBeMissing whether an embedded database passes if the connector can create it
+     * @throws SettingException for the URL, when the database can't be used
+     */
+    public void check(boolean mayBeMissing, Consumer<Database> check) {
+
+        try (Database database = Database.connect(forCheck())) {
+            try {
+                check.accept(database);
+            } catch (JdbiException e) {
+                throw database.failed("the database can't be read: ", e);
+            }
+        } catch (ConnectException e) {
+            SQLException failure = Database.cause(e);
+            if (!mayBeMissing || failure == null || !dialect.isYetToBeCreated(failure, url())) {
+                throw new SettingException(URL, String.valueOf(e.getMessage()).replace(URL + ": ", ""));
+            }
+        }
+    }
+
+    public String url() {
+        return isForCheck ? dialect.withoutCreation(settings.getString(URL)) : settings.getString(URL);
     }
 
     /** Opens a connection with further properties of the driver. The caller owns it. */
@@ -136,7 +168,7 @@ public final class ConnectionConfig {
     }
 
     int attempts() {
-        return settings.getInt(ATTEMPTS);
+        return isForCheck ? 1 : settings.getInt(ATTEMPTS);
     }
 
     long backoffMs() {

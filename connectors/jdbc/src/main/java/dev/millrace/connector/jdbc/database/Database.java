@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.ConnectionException;
@@ -200,6 +201,17 @@ public final class Database implements AutoCloseable {
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
         start(DEFINITIONS.writeLock(), handle -> handle.execute(sql)).await();
+    }
+
+    /** Runs a statement that defines something. Another task may do the same at the same time, and then only one succeeds. */
+    public void define(String sql, BooleanSupplier isDefined) {
+        try {
+            define(sql);
+        } catch (JdbiException e) {
+            if (isTransient(e) || !isDefined.getAsBoolean()) {
+                throw e;
+            }
+        }
     }
 
     /** Runs a transaction that defines something. It may read all rows of a table, so its silence is no outage. */

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.database;
 
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,7 +34,7 @@ final class DatabaseThread implements AutoCloseable {
 
     /** Starts work after all earlier work. The supplier waits for the result, and keeps an interrupt for later. */
     <T> Supplier<T> start(Supplier<T> work) {
-        Future<T> result = executor.submit(work::get);
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(work, executor);
         return () -> await(result);
     }
 
@@ -45,25 +46,14 @@ final class DatabaseThread implements AutoCloseable {
         idleWork = executor.schedule(work, pauseMs, TimeUnit.MILLISECONDS);
     }
 
-    private static <T> T await(Future<T> result) {
-        boolean interrupted = false;
+    private static <T> T await(CompletableFuture<T> result) {
         try {
-            while (true) {
-                try {
-                    return result.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof Error error) {
-                        throw error;
-                    }
-                    throw (RuntimeException) e.getCause();
-                }
+            return result.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
             }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            throw (RuntimeException) e.getCause();
         }
     }
 

@@ -21,7 +21,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -146,10 +145,6 @@ final class PostgresEngine extends Engine {
 
     private static final Pattern SEQUENCE_OPTIONS = Pattern.compile("[A-Za-z0-9 ]*+(?:-\\d[A-Za-z0-9 ]*+){0,5}");
 
-    /** @param restarted a query for the last number of a sequence that has given none since it was set */
-    private record Attribute(
-            long type, @Nullable String restarted, Function<List<UserType>, ColumnDefinition> definition) {}
-
     PostgresEngine(Dialect dialect) {
         super(dialect, new SqlTokens.Syntax("'\"", false));
     }
@@ -209,17 +204,9 @@ final class PostgresEngine extends Engine {
                 .mapTo(String.class)
                 .one();
         execute(handle, "SET LOCAL search_path = public");
-        List<ColumnDefinition> columns = new ArrayList<>();
-        for (Attribute attribute : handle.select(COLUMNS, name)
-                .map((row, context) -> attribute(row))
-                .list()) {
-            ColumnDefinition column = attribute.definition().apply(userTypes(handle, attribute.type()));
-            Sequence sequence = column.sequence();
-            Optional<Long> last = attribute.restarted() == null
-                    ? Optional.empty()
-                    : handle.select(attribute.restarted()).mapTo(Long.class).findFirst();
-            columns.add(sequence == null || last.isEmpty() ? column : column.with(sequence.withLast(last.get())));
-        }
+        List<ColumnDefinition> columns = handle.select(COLUMNS, name)
+                .map((row, context) -> column(handle, row))
+                .list();
         addAll(handle.select(OMITTED, name), omissions);
         return new Found(
                 "",
@@ -229,26 +216,30 @@ final class PostgresEngine extends Engine {
                         .list());
     }
 
-    private Attribute attribute(ResultSet row) throws SQLException {
-        String name = text(row, 1);
-        String type = text(row, 2);
-        long length = row.getLong(4);
-        String collation = text(row, 5);
-        boolean required = row.getBoolean(6);
-        Sequence sequence = row.getString(10) == null
-                ? null
-                : new Sequence(
-                        Sequence.Kind.valueOf(text(row, 8)),
-                        unlessUsual(text(row, 9)),
-                        text(row, 10),
-                        text(row, 11),
-                        row.getLong(12));
-        String defaultValue = sequence == null ? text(row, 7) : "";
-        return new Attribute(
-                row.getLong(3),
-                row.getString(13),
-                types -> new ColumnDefinition(
-                        name, type, length, collation, required, defaultValue, "", sequence, types));
+    private ColumnDefinition column(Handle handle, ResultSet row) throws SQLException {
+        Sequence sequence = row.getString(10) == null ? null : sequence(handle, row);
+        String value = sequence == null ? text(row, 7) : "";
+        List<UserType> types = userTypes(handle, row.getLong(3));
+        return new ColumnDefinition(
+                text(row, 1),
+                text(row, 2),
+                row.getLong(4),
+                text(row, 5),
+                row.getBoolean(6),
+                value,
+                "",
+                sequence,
+                types);
+    }
+
+    private Sequence sequence(Handle handle, ResultSet row) throws SQLException {
+        // A query for the last number of a sequence that has given none since it was set.
+        String restarted = row.getString(13);
+        long last = restarted == null
+                ? row.getLong(12)
+                : handle.select(restarted).mapTo(Long.class).findFirst().orElse(row.getLong(12));
+        return new Sequence(
+                Sequence.Kind.valueOf(text(row, 8)), unlessUsual(text(row, 9)), text(row, 10), text(row, 11), last);
     }
 
     private List<UserType> userTypes(Handle handle, long type) {

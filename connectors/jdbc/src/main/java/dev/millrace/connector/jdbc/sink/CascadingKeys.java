@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
@@ -14,12 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The foreign keys that would pass the delete of a table's row on to other rows. */
-record CascadingKeys(Database database, Dialect dialect, List<ForeignKey> keys) {
+record CascadingKeys(Database database, List<ForeignKey> keys) {
 
-    static CascadingKeys to(TableName table, Database database, Dialect dialect) {
+    static CascadingKeys to(TableName table, Database database) {
         return new CascadingKeys(
                 database,
-                dialect,
                 database.catalog().foreignKeys().stream()
                         .filter(key -> key.parent().equals(table) && !key.restrictsDeletes())
                         .toList());
@@ -47,8 +45,8 @@ record CascadingKeys(Database database, Dialect dialect, List<ForeignKey> keys) 
     private boolean refersTo(ForeignKey key, SinkRow row) {
         Key parent = row.valuesOf(key.parentColumns());
         return parent != null
-                && database.call(handle -> new ValueStatements(handle.getConnection(), dialect)
-                        .exist(key.child(), dialect.where(key.childColumns()), List.of(parent.values()))
+                && database.call(handle -> new ValueStatements(handle.getConnection(), database.dialect())
+                        .exist(key.child(), database.dialect().where(key.childColumns()), List.of(parent.values()))
                         .get(0));
     }
 }

@@ -3,7 +3,6 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -14,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the data of others that would be lost with a table's rows. */
-record ForeignValues(Database database, Dialect dialect, TableName table) {
+record ForeignValues(Database database, TableName table) {
 
     /** A literal, maybe with its type. Any other default, such as a time or a serial number, counts as the database's own value. */
     private static final Pattern CONSTANT =
@@ -22,7 +21,7 @@ record ForeignValues(Database database, Dialect dialect, TableName table) {
 
     /** Describes the first such data. Takes the columns that the sink does not fill. */
     Optional<String> find(List<TableColumn> columns) {
-        for (ForeignKey key : new ForeignKeys(database, dialect).of(table)) {
+        for (ForeignKey key : new ForeignKeys(database).of(table)) {
             if (key.parent().equals(table)
                     && hasValue(key.child(), key.childColumns().get(0))) {
                 return Optional.of("table " + table + " is referred to by " + key.child());
@@ -47,10 +46,10 @@ record ForeignValues(Database database, Dialect dialect, TableName table) {
     private boolean differsFromDefault(ColumnDefinition column) {
         String value = column.defaultValue().isEmpty() ? "NULL" : column.defaultValue();
         return CONSTANT.matcher(value).matches()
-                && database.catalog().hasRow(table, dialect.engine().differsFromDefault(column, value));
+                && database.catalog().hasRow(table, database.dialect().engine().differsFromDefault(column, value));
     }
 
     private boolean hasValue(TableName of, String column) {
-        return database.catalog().hasRow(of, dialect.quote(column) + " IS NOT NULL");
+        return database.catalog().hasRow(of, database.dialect().quote(column) + " IS NOT NULL");
     }
 }

@@ -70,7 +70,7 @@ final class JdbcRepair implements TargetRepair {
         this.config = config;
         this.expected = expected;
         this.maker = new RowMaker(config.rowRules(), tables, config.dialect().types());
-        this.transactions = new Transactions(database, config.dialect(), config.batchSize());
+        this.transactions = new Transactions(database, config.batchSize());
     }
 
     @Override
@@ -124,7 +124,7 @@ final class JdbcRepair implements TargetRepair {
         List<SinkRow> found = new ArrayList<>();
         List<Map.Entry<TargetRow, SinkRow>> sameKeys = new ArrayList<>();
         int count = 0;
-        var cascades = CascadingKeys.to(target.table(), database, config.dialect());
+        var cascades = CascadingKeys.to(target.table(), database);
         Target scanned = cascades.widen(target);
         try (var scan = new TableScan(database, scanned, expected.tables(), true)) {
             Target finder = finder(target, scan.locator());

@@ -281,6 +281,6 @@ public final class JdbcSinkConfig {
         return new RowIdentity(
                 rules,
                 () -> Database.connect(connection()),
-                database -> new Tables(database, dialect(), tableRules(), null, Set.of()));
+                database -> new Tables(database, tableRules(), null, Set.of()));
     }
 }

@@ -1,9 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ExpectedRows;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.jdbc.sink.row.PrimaryKey;
@@ -18,7 +16,6 @@ import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +45,8 @@ public final class JdbcTarget implements SinkTarget {
     private @Nullable Connected connected;
 
     public JdbcTarget(Map<String, String> settings) {
-        Dialect dialect = new JdbcSinkConfig(settings).dialect();
-        String url = settings.getOrDefault(ConnectionConfig.URL, "").strip();
-        Map<String, String> own = new HashMap<>(settings);
-        own.put(ConnectionConfig.ATTEMPTS, "1");
-        own.put(ConnectionConfig.URL, dialect.withoutCreation(url));
-        this.config = new JdbcSinkConfig(own);
-        this.address = dialect.shown(url);
+        this.config = new JdbcSinkConfig(settings);
+        this.address = config.dialect().shown(config.connection().url());
     }
 
     /** A server has many names, so only that of the database counts. */
@@ -114,7 +106,7 @@ public final class JdbcTarget implements SinkTarget {
     @Override
     public @Nullable String reasonToKeep(TargetRow row) {
         return call(open -> Optional.ofNullable(open.rows().target(row.layout().table()))
-                        .flatMap(target -> new ForeignValues(open.database(), config.dialect(), target.table())
+                        .flatMap(target -> new ForeignValues(open.database(), target.table())
                                 .find(open.rows().foreignColumns(target))))
                 .orElse(null);
     }
@@ -126,7 +118,7 @@ public final class JdbcTarget implements SinkTarget {
             DescribedTables own = TargetCheck.described(config, open.database());
             if (target == null
                     || own == null
-                    || new ForeignValues(open.database(), config.dialect(), target.table())
+                    || new ForeignValues(open.database(), target.table())
                             .find(List.of())
                             .isPresent()) {
                 return Optional.empty();
@@ -198,14 +190,13 @@ public final class JdbcTarget implements SinkTarget {
 
     private <T> T call(Work<T> work) {
         if (database == null) {
-            database = Database.connect(config.connection());
+            database = Database.connect(config.connection().forCheck());
         }
         Database open = database;
         try {
             if (connected == null) {
                 connected = new Connected(
-                        open,
-                        new ExpectedRows(open, config.dialect(), config.rowRules(), TargetCheck.tables(config, open)));
+                        open, new ExpectedRows(open, config.rowRules(), TargetCheck.tables(config, open)));
             }
             return work.with(connected);
         } catch (RowException e) {

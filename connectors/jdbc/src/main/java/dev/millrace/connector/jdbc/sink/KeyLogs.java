@@ -78,9 +78,9 @@ public final class KeyLogs {
     private final String owner;
     private final String inputOwner;
 
-    KeyLogs(Database database, Dialect dialect, TableNotes.Store store, String connector) {
+    KeyLogs(Database database, TableNotes.Store store, String connector) {
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.table = store.table();
         this.columns = store.columns();
         this.connector = connector;

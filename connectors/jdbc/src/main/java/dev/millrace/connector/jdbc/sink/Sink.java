@@ -90,15 +90,10 @@ public final class Sink implements TableWriter {
         this.database = database;
         this.offsets = stored;
         this.waiting = new WaitingRows(
-                config.identity(),
-                new ForeignKeys(database, config.dialect()),
-                config.patience(),
-                host.heldBytesMax(),
-                clockMs);
+                config.identity(), new ForeignKeys(database), config.patience(), host.heldBytesMax(), clockMs);
         this.described = describedTables(config, database, stored);
         Tables tables = new Tables(
                 database,
-                config.dialect(),
                 config.tableRules(),
                 described,
                 TableSinkContext.of(context).requestWholeTransactions());
@@ -115,8 +110,7 @@ public final class Sink implements TableWriter {
         if (rules == null) {
             return null;
         }
-        TableNotes notes = new TableNotes(
-                database, config.dialect(), offsets == null ? null : offsets.notesStore(), config.connector());
+        TableNotes notes = new TableNotes(database, offsets == null ? null : offsets.notesStore(), config.connector());
         Set<String> begun = new HashSet<>();
         if (offsets != null) {
             database.attempt(FAILED, () -> {

@@ -111,25 +111,14 @@ final class SinkOffsets {
      * use an administrator's; even IF NOT EXISTS needs that right.
      */
     boolean createTable() {
-        Catalog.Table found = find();
-        boolean missing = found == null;
+        boolean missing = !findTable();
         if (missing) {
-            try {
-                database.define(definition());
-            } catch (JdbiException e) {
-                // Another task may have created it meanwhile.
-                if (find() == null) {
-                    throw e;
-                }
-            }
-            found = find();
+            database.define(definition(), this::findTable);
         }
-        if (found == null) {
+        if (missing && !findTable()) {
             throw new ConnectException(
                     "table " + table + " was created and can't be found; see " + SinkSettings.OFFSETS_TABLE);
         }
-        table = found.name();
-        columns = names(found);
         if (columns.size() < COLUMNS.size() && config.tableRules().evolves()) {
             addColumns();
         }
@@ -138,7 +127,7 @@ final class SinkOffsets {
 
     /** Uses the table as it is, and returns whether it exists. */
     boolean findTable() {
-        Catalog.Table found = find();
+        Catalog.Table found = database.catalog().find(config.offsetsTable());
         if (found != null) {
             table = found.name();
             columns = names(found);
@@ -155,8 +144,7 @@ final class SinkOffsets {
                 LOG.info("column not added: table={} column={} error={}", table, column.name(), database.explain(e));
             }
         }
-        Catalog.Table found = find();
-        columns = found == null ? columns : names(found);
+        findTable();
     }
 
     private String addition(Column column) {
@@ -165,10 +153,6 @@ final class SinkOffsets {
         } catch (ValueException e) {
             throw new IllegalStateException("these columns have no defaults", e);
         }
-    }
-
-    private Catalog.@Nullable Table find() {
-        return database.catalog().find(config.offsetsTable());
     }
 
     private static List<String> names(Catalog.Table found) {
@@ -225,7 +209,7 @@ final class SinkOffsets {
     @Nullable
     KeyLogs keyLogs() {
         TableNotes.Store store = notesStore();
-        return store != null && config.deletesFormerRows() ? new KeyLogs(database, dialect, store, connector) : null;
+        return store != null && config.deletesFormerRows() ? new KeyLogs(database, store, connector) : null;
     }
 
     private String target(String topic) {

@@ -97,12 +97,12 @@ final class SinkWriter implements WaitingWriter {
         Dialect dialect = config.dialect();
         this.tables = tables;
         this.rows = new RowMaker(config.rowRules(), tables, dialect.types());
-        this.transactions = new Transactions(database, dialect, config.batchSize());
+        this.transactions = new Transactions(database, config.batchSize());
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
         this.rekeyed = new RekeyedTables(tables);
-        this.net = new NetChanges(new ForeignKeys(database, dialect));
+        this.net = new NetChanges(new ForeignKeys(database));
     }
 
     /**

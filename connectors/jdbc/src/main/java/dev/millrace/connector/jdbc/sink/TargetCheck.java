@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.sink;
 
-import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.sink.row.Mismatches;
@@ -32,7 +31,7 @@ public final class TargetCheck {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
         TableName offsets = config.offsetsTable();
         if (config.validatesConnection()) {
-            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection()).run(true, database -> {
+            config.connection().check(true, database -> {
                 if (config.exactlyOnce() && offsets.schema() == null) {
                     database.run(handle -> requireSchema(handle.getConnection()));
                     // Fails for a file that is no database, and for a URL that names none.
@@ -47,9 +46,8 @@ public final class TargetCheck {
         JdbcSinkConfig config = new JdbcSinkConfig(settings);
         List<Problem> found = new ArrayList<>();
         if (config.validatesConnection()) {
-            new ConnectionCheck(settings, all -> new JdbcSinkConfig(all).connection()).run(true, database -> {
-                Mismatches mismatches =
-                        new Mismatches(database, config.dialect(), config.rowRules(), tables(config, database));
+            config.connection().check(true, database -> {
+                Mismatches mismatches = new Mismatches(database, config.rowRules(), tables(config, database));
                 described.forEach(table -> found.addAll(mismatches.of(table)));
             });
         }
@@ -58,7 +56,7 @@ public final class TargetCheck {
 
     /** Returns the tables as a task would place them, without creating that of the offsets. */
     static Tables tables(JdbcSinkConfig config, Database database) {
-        return new Tables(database, config.dialect(), config.tableRules(), described(config, database), Set.of());
+        return new Tables(database, config.tableRules(), described(config, database), Set.of());
     }
 
     static @Nullable DescribedTables described(JdbcSinkConfig config, Database database) {

@@ -44,9 +44,9 @@ final class Transactions {
 
     private @Nullable TableName failedTable;
 
-    Transactions(Database database, Dialect dialect, int batchSize) {
+    Transactions(Database database, int batchSize) {
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.statements = new RowStatements(dialect, batchSize, database::onRows);
     }
 

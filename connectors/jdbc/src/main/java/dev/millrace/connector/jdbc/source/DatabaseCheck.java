@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
@@ -36,8 +35,7 @@ public final class DatabaseCheck {
     public static void run(Map<String, String> settings) {
         SourceConfig config = new SourceConfig(settings);
         if (config.mode == SourceConfig.Mode.AUTO) {
-            new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
-                    .run(false, database -> new DatabaseCheck(config, config.relationsOf(database)).check());
+            config.connection.check(false, database -> new DatabaseCheck(config, config.relationsOf(database)).check());
         }
     }
 

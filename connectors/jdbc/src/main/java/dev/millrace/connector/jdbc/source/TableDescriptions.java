@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.ConnectionCheck;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
@@ -39,11 +38,10 @@ public final class TableDescriptions {
     public static List<Table> of(Map<String, String> settings, OffsetStorageReader offsets) {
         SourceConfig config = new SourceConfig(settings);
         List<Table> described = new ArrayList<>();
-        new ConnectionCheck(settings, all -> new SourceConfig(all).connection)
-                .run(
-                        false,
-                        database -> described.addAll(
-                                new TableDescriptions(config, config.relationsOf(database), offsets).all()));
+        config.connection.check(
+                false,
+                database ->
+                        described.addAll(new TableDescriptions(config, config.relationsOf(database), offsets).all()));
         return described;
     }
 

@@ -11,11 +11,11 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -35,9 +35,6 @@ final class SqliteEngine extends Engine {
     private static final Pattern OPTIONS = Pattern.compile("(?i)(STRICT|WITHOUT ROWID)(, (STRICT|WITHOUT ROWID))?|");
 
     private record Index(String name, boolean unique, boolean partial, String sql) {}
-
-    private record Link(
-            int id, String parent, String column, @Nullable String parentColumn, String rules) {}
 
     SqliteEngine(Dialect dialect) {
         super(dialect, new SqlTokens.Syntax("'\"`[", false));
@@ -221,36 +218,27 @@ final class SqliteEngine extends Engine {
                 .list();
     }
 
-    /** A key may spell its parent in any case, and need not name its columns. A deferred one is known by its first column. */
-    private static List<Constraint> foreignKeys(Handle handle, String table, Set<String> deferred) {
-        Map<Integer, List<Link>> keys = handle.select("""
-                        SELECT k.id, coalesce((SELECT name FROM sqlite_master WHERE type = 'table' AND name = k."table" COLLATE NOCASE), k."table"),
-                          k."from", k."to", trim(replace(replace('ON UPDATE ' || k.on_update || ' ON DELETE ' || k.on_delete,
-                            'ON UPDATE NO ACTION', ''), 'ON DELETE NO ACTION', ''))
-                        FROM pragma_foreign_key_list(?) k ORDER BY k.id DESC, k.seq""", table)
-                .map((row, context) ->
-                        new Link(row.getInt(1), text(row, 2), text(row, 3), row.getString(4), text(row, 5)))
-                .collect(Collectors.groupingBy(Link::id, LinkedHashMap::new, Collectors.toList()));
-        List<Constraint> found = new ArrayList<>();
-        for (List<Link> key : keys.values()) {
-            Link first = key.get(0);
-            List<String> parentColumns = first.parentColumn() == null
-                    ? primaryKey(handle, first.parent())
-                    : key.stream()
-                            .map(link -> String.valueOf(link.parentColumn()))
-                            .toList();
-            found.add(new Constraint(
-                    Constraint.Kind.FOREIGN_KEY,
-                    "",
-                    key.stream().map(Link::column).toList(),
-                    (first.rules()
-                                    + (deferred.contains(first.column().toLowerCase(Locale.ROOT))
-                                            ? " DEFERRABLE INITIALLY DEFERRED"
-                                            : ""))
-                            .strip(),
-                    new Constraint.Parent("", first.parent(), parentColumns)));
-        }
-        return found;
+    /** A key may spell its parent in any case. */
+    private List<Constraint> foreignKeys(Handle handle, String table, Set<String> deferred) {
+        String query = """
+                SELECT coalesce((SELECT name FROM sqlite_master WHERE type = 'table' AND name = k."table" COLLATE NOCASE), k."table"),
+                  group_concat(printf('"%w"', k."from") ORDER BY k.seq), group_concat(printf('"%w"', k."to") ORDER BY k.seq) FILTER (WHERE k."to" IS NOT NULL),
+                  trim(replace(replace('ON UPDATE ' || k.on_update || ' ON DELETE ' || k.on_delete, 'ON UPDATE NO ACTION', ''), 'ON DELETE NO ACTION', ''))
+                FROM pragma_foreign_key_list(?) k GROUP BY k.id ORDER BY k.id DESC""";
+        return handle.select(query, table)
+                .map((row, context) -> foreignKey(handle, row, deferred))
+                .list();
+    }
+
+    /** A key need not name its parent's columns. A deferred one is known by its first column. */
+    private Constraint foreignKey(Handle handle, ResultSet row, Set<String> deferred) throws SQLException {
+        List<String> columns = plainColumns(text(row, 2));
+        List<String> referred =
+                row.getString(3) == null ? primaryKey(handle, text(row, 1)) : plainColumns(text(row, 3));
+        boolean isDeferred = deferred.contains(columns.get(0).toLowerCase(Locale.ROOT));
+        String rules = text(row, 4) + (isDeferred ? " DEFERRABLE INITIALLY DEFERRED" : "");
+        var parent = new Constraint.Parent("", text(row, 1), referred);
+        return new Constraint(Constraint.Kind.FOREIGN_KEY, "", columns, rules.strip(), parent);
     }
 
     @Override

@@ -43,8 +43,11 @@ class DatabaseTest {
         Dialect sqlite = Dialects.of(url);
         InvocationHandler releasing = (proxy, method, arguments) ->
                 method.getName().equals("releaseAfterMs") ? (Object) 1L : method.invoke(sqlite, arguments);
-        return new ConnectionConfig(settings(url + "&locking_mode=EXCLUSIVE"), (Dialect)
-                Proxy.newProxyInstance(Dialect.class.getClassLoader(), new Class<?>[] {Dialect.class}, releasing));
+        return new ConnectionConfig(
+                settings(url + "&locking_mode=EXCLUSIVE"),
+                (Dialect) Proxy.newProxyInstance(
+                        Dialect.class.getClassLoader(), new Class<?>[] {Dialect.class}, releasing),
+                false);
     }
 
     @Test

@@ -5,18 +5,17 @@ import dev.millrace.connector.jdbc.postgres.PostgresTypes;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * COPY and statements with arrays. They store each value as a parameter would be stored. They need no further right
@@ -65,13 +64,14 @@ public final class BulkStatements implements BulkWriter {
         if (action == SinkRow.Action.INSERT ? !table.takesCopy(target) : !table.takesArrays(target)) {
             return false;
         }
+        var statements = new ValueStatements(connection, dialect);
         String name = dialect.quote(target.table());
         String columns = "(" + dialect.list(target.names()) + ")";
         switch (action) {
             case INSERT -> copy(connection, table, rows);
             case DELETE ->
                 sendArrays(
-                        connection,
+                        statements,
                         "DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")",
                         rows);
             default -> {
@@ -82,20 +82,17 @@ public final class BulkStatements implements BulkWriter {
                         && filling.getOrDefault(target.table(), false)
                         && copiesNew(connection, table, rows)) {
                     // Fails unless the key is unique, which COPY does not ask.
-                    sendArrays(connection, insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
+                    sendArrays(statements, insert + " LIMIT 0" + onConflict, rows.subList(0, 1));
                 } else {
-                    filling.put(target.table(), !filling.containsKey(target.table()) && isEmpty(connection, name));
-                    sendArrays(connection, insert + onConflict, rows);
+                    filling.put(
+                            target.table(),
+                            !filling.containsKey(target.table())
+                                    && !statements.meetsRow("SELECT 1 FROM " + name + " LIMIT 1", List.of()));
+                    sendArrays(statements, insert + onConflict, rows);
                 }
             }
         }
         return true;
-    }
-
-    private boolean isEmpty(Connection connection, String table) throws SQLException {
-        try (PreparedStatement any = connection.prepareStatement("SELECT 1 FROM " + table + " LIMIT 1")) {
-            return !any.executeQuery().next();
-        }
     }
 
     /** COPY takes the server less than half the time of an upsert. Returns false, without any change, if a row meets another. */
@@ -117,12 +114,7 @@ public final class BulkStatements implements BulkWriter {
     private void copy(Connection connection, BulkTable table, List<SinkRow> rows) throws SQLException {
         Target target = rows.get(0).target();
         String into = dialect.quote(target.table()) + " (" + dialect.list(target.names()) + ")";
-        BinaryCopy binary = table.binaryCopy(target);
-        if (binary != null && binary.takes(rows)) {
-            binary.send(connection, into, rows);
-        } else {
-            TextCopy.send(connection, into, rows);
-        }
+        CopyFormats.send(connection, into, table.binaryTypes(target), rows);
     }
 
     private BulkTable table(Connection connection, TableName name) throws SQLException {
@@ -148,16 +140,11 @@ public final class BulkStatements implements BulkWriter {
                 : "CAST(unnest(CAST(? AS text[])) AS " + type.name() + ")";
     }
 
-    private void sendArrays(Connection connection, String sql, List<SinkRow> rows) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int column = 0; column < rows.get(0).values().length; column++) {
-                List<@Nullable Object> values = new ArrayList<>(rows.size());
-                for (SinkRow row : rows) {
-                    values.add(row.values()[column]);
-                }
-                statement.setString(column + 1, PostgresTypes.array(values, ','));
-            }
-            statement.execute();
-        }
+    private static void sendArrays(ValueStatements statements, String sql, List<SinkRow> rows) throws SQLException {
+        List<String> arrays = IntStream.range(0, rows.get(0).values().length)
+                .mapToObj(i -> rows.stream().map(row -> row.values()[i]).toList())
+                .map(values -> PostgresTypes.array(values, ','))
+                .toList();
+        statements.meetsRow(sql, arrays);
     }
 }

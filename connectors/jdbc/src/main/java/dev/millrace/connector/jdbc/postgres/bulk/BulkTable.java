@@ -7,7 +7,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -96,13 +95,11 @@ final class BulkTable {
                         .noneMatch(column -> column.getValue().isDomain() && target.indexOf(column.getKey()) < 0);
     }
 
-    /** Returns null if a column of the target needs text. */
-    @Nullable
-    BinaryCopy binaryCopy(Target target) {
-        List<BinaryType> binary = target.columns().stream()
+    /** Leaves out the columns that need text. */
+    BinaryType[] binaryTypes(Target target) {
+        return target.columns().stream()
                 .flatMap(column -> Stream.ofNullable(type(column).binary()))
-                .toList();
-        return binary.size() == target.columns().size() ? new BinaryCopy(binary) : null;
+                .toArray(BinaryType[]::new);
     }
 
     Type type(TableColumn column) {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
-import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,15 +33,10 @@ public final class Alterations {
     private final Tables.Rules rules;
     private final @Nullable DescribedTables described;
 
-    Alterations(
-            Tables tables,
-            Database database,
-            Dialect dialect,
-            Tables.Rules rules,
-            @Nullable DescribedTables described) {
+    Alterations(Tables tables, Database database, Tables.Rules rules, @Nullable DescribedTables described) {
         this.tables = tables;
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.rules = rules;
         this.described = described;
     }
@@ -97,7 +91,7 @@ public final class Alterations {
                 .map(changed -> changed.columns().get(column))
                 .filter(TableColumn::nullable)
                 .isPresent();
-        define(database.call(handle -> dialect.engine().allowNull(handle, table, column)), isNullable);
+        database.define(database.call(handle -> dialect.engine().allowNull(handle, table, column)), isNullable);
         if (!isNullable.getAsBoolean()) {
             return false;
         }
@@ -134,7 +128,7 @@ public final class Alterations {
                 "creates table={} columns={}",
                 name,
                 Printable.line(ordered.stream().map(Column::name).toList().toString()));
-        Runnable plain = () -> define(sql, () -> tables.find(shape.table()) != null);
+        Runnable plain = () -> database.define(sql, () -> tables.find(shape.table()) != null);
         if (described == null) {
             plain.run();
         } else {
@@ -147,7 +141,7 @@ public final class Alterations {
         }
         tables.onCreated(table);
         if (!groups.isEmpty()) {
-            new KeyIndexes(database, dialect).create(table, groups);
+            new KeyIndexes(database).create(table, groups);
         }
         return table;
     }
@@ -172,7 +166,7 @@ public final class Alterations {
                     false);
             LOG.info("adds table={} column={}", table.name(), Printable.line(real.name()));
             String sql = dialect.engine().addColumn(table.name(), real, rules.zone());
-            Runnable plain = () -> define(sql, () -> tables.read(shape.table())
+            Runnable plain = () -> database.define(sql, () -> tables.read(shape.table())
                     .filter(changed -> changed.column(real.name()) != null)
                     .isPresent());
             if (described == null) {
@@ -182,17 +176,6 @@ public final class Alterations {
             }
         }
         tables.forget(shape.table());
-    }
-
-    /** Runs a statement that defines something. Another task may do the same at the same time, and then only one succeeds. */
-    private void define(String sql, BooleanSupplier isDefined) {
-        try {
-            database.define(sql);
-        } catch (JdbiException e) {
-            if (database.isTransient(e) || !isDefined.getAsBoolean()) {
-                throw e;
-            }
-        }
     }
 
     /** Returns the reasons why a missing table can't be created. */

@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -52,7 +51,6 @@ public final class ExpectedRows {
     private record Mapping(Written written, List<String> key, TargetRow.Layout layout, List<Cell> cells) {}
 
     private final Database database;
-    private final Dialect dialect;
     private final RowRules rules;
     private final Tables tables;
     private final Shapes shapes;
@@ -61,14 +59,13 @@ public final class ExpectedRows {
     private final ShapeCache<Mapping> mappings;
     private final Map<String, Written> written = new HashMap<>();
 
-    public ExpectedRows(Database database, Dialect dialect, RowRules rules, Tables tables) {
+    public ExpectedRows(Database database, RowRules rules, Tables tables) {
         this.database = database;
-        this.dialect = dialect;
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
         this.ids = new RowIds(rules, tables, shapes);
-        this.values = new ColumnValues(dialect.types(), rules);
+        this.values = new ColumnValues(database.dialect().types(), rules);
         this.mappings = new ShapeCache<>(rules, shapes, this::mapping);
     }
 
@@ -183,7 +180,7 @@ public final class ExpectedRows {
         }
         try {
             Object value = Objects.requireNonNull(values.fit(cell.type(), schema, given));
-            return ColumnText.of(dialect, cell.type(), cell.form().of(value, ValueText.isNested(given)));
+            return ColumnText.of(database.dialect(), cell.type(), cell.form().of(value, ValueText.isNested(given)));
         } catch (ValueException e) {
             return OWN_TEXT.of(schema, given);
         }
@@ -193,15 +190,14 @@ public final class ExpectedRows {
         Shape shape = shapes.of(record);
         String name = note(shape.table());
         Written known = Objects.requireNonNull(written.get(name));
-        Map<String, TableColumn> existing = known.table == null ? Map.of() : known.table.columns();
+
         Map<String, ColumnDefinition> own = tables.ownColumns(record);
         List<String> columns = new ArrayList<>();
         List<Cell> cells = new ArrayList<>();
         int keys = 0;
         for (Shape.Input input : shape.inputs()) {
             String field = input.column().name();
-            String match = Catalog.match(field, existing.keySet());
-            TableColumn column = match == null ? null : existing.get(match);
+            TableColumn column = known.table == null ? null : known.table.column(field);
             keys += input.column().key() ? 1 : 0;
             if (column == null) {
                 columns.add(field);
@@ -211,7 +207,7 @@ public final class ExpectedRows {
                 boolean isOfSource =
                         source != null && source.type().equals(column.type().name());
                 columns.add(column.name());
-                cells.add(new Cell(input, column.type(), new StoredForm(database, dialect, column.type(), isOfSource)));
+                cells.add(new Cell(input, column.type(), new StoredForm(database, column.type(), isOfSource)));
             }
         }
         if (record.value() != null) {

@@ -71,9 +71,9 @@ public final class Mismatches {
     private final Shapes shapes;
     private final List<Problem> found = new ArrayList<>();
 
-    public Mismatches(Database database, Dialect dialect, RowRules rules, Tables tables) {
+    public Mismatches(Database database, RowRules rules, Tables tables) {
         this.database = database;
-        this.engine = dialect.engine();
+        this.engine = database.dialect().engine();
         this.rules = rules;
         this.tables = tables;
         this.shapes = new Shapes(rules, tables);
@@ -143,8 +143,7 @@ public final class Mismatches {
         Set<String> written = new HashSet<>();
         List<String> key = new ArrayList<>();
         for (Shape.Input input : shape.inputs()) {
-            String name = Catalog.match(input.column().name(), table.columns().keySet());
-            TableColumn column = name == null ? null : table.columns().get(name);
+            TableColumn column = table.column(input.column().name());
             if (column == null) {
                 Stream.ofNullable(tables.alterations().obstacleToAddition(table, input.column(), shape))
                         .forEach(this::refuse);
@@ -153,7 +152,7 @@ public final class Mismatches {
                 compare(table.name(), column, input.column());
             }
             if (input.column().key()) {
-                key.add(name);
+                key.add(column == null ? null : column.name());
             }
         }
         for (TableColumn column : table.columns().values()) {

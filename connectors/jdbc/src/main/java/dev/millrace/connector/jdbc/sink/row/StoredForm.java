@@ -31,9 +31,9 @@ final class StoredForm {
     private int unchangedAnswers;
 
     /** @param isOfSource whether the values come from a column of the same type and engine, so that all or none have this form already */
-    StoredForm(Database database, Dialect dialect, ColumnType type, boolean isOfSource) {
+    StoredForm(Database database, ColumnType type, boolean isOfSource) {
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.type = type;
         this.isOfSource = isOfSource;
     }

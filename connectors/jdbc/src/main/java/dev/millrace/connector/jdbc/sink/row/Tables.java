@@ -71,21 +71,16 @@ public final class Tables {
      * @param described null unless the sink works from descriptions
      * @param mirroredTopics see {@link Mirror#requestWholeTransactions}
      */
-    public Tables(
-            Database database,
-            Dialect dialect,
-            Rules rules,
-            @Nullable DescribedTables described,
-            Set<?> mirroredTopics) {
+    public Tables(Database database, Rules rules, @Nullable DescribedTables described, Set<?> mirroredTopics) {
         this.mirroredTopics = mirroredTopics;
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.rules = rules;
         this.described = described;
     }
 
     public Alterations alterations() {
-        return new Alterations(this, database, dialect, rules, described);
+        return new Alterations(this, database, rules, described);
     }
 
     /** Returns whether a record's topic has the changes of a mirror. */
@@ -173,7 +168,7 @@ public final class Tables {
         } finally {
             hidden = null;
         }
-        var indexes = new KeyIndexes(database, dialect);
+        var indexes = new KeyIndexes(database);
         var cleared = ClearedTable.of(table, fresh, column -> mayGrow(table.name(), column));
         Map<TableColumn, String> otherTypes =
                 cleared.otherTypes(ownColumns(record).keySet(), dialect.types());
@@ -310,7 +305,7 @@ public final class Tables {
         if (shape.groups().isEmpty()) {
             return false;
         }
-        var indexes = new KeyIndexes(database, dialect);
+        var indexes = new KeyIndexes(database);
         if (described != null
                 && described.isMadeFor(target.table(), shape.record().originalTopic())) {
             indexes.create(target.definition(), shape.groups()); // A task may have died before it.

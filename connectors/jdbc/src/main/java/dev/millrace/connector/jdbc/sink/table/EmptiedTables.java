@@ -70,7 +70,7 @@ public final class EmptiedTables {
     }
 
     private boolean hasKey(Catalog.Table table) {
-        return new KeyIndexes(statements.database(), statements.engine().dialect()).hasKey(table);
+        return new KeyIndexes(statements.database()).hasKey(table);
     }
 
     private static TableNote emptied(TableNote note, Catalog.@Nullable Table table) {

@@ -30,9 +30,9 @@ public final class KeyIndexes {
     private final Statements statements;
     private final Dialect dialect;
 
-    public KeyIndexes(Database database, Dialect dialect) {
-        this.statements = new Statements(database, dialect.engine());
-        this.dialect = dialect;
+    public KeyIndexes(Database database) {
+        this.statements = new Statements(database, database.dialect().engine());
+        this.dialect = database.dialect();
     }
 
     /** Gives a table its index, unless it has one or a primary key. Another task may do the same. */

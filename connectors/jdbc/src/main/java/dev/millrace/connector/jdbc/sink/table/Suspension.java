@@ -25,28 +25,24 @@ record Suspension(Statements statements, TableNotes notes) {
         if (own == null || own.addedConstraints().isEmpty()) {
             return false;
         }
-        boolean dropped = false;
-        for (TableNote note : notes.own()) {
-            dropped |= drop(
-                    note.origin().name(), each -> each.parent() != null && (note.equals(own) || own.isParentOf(each)));
-        }
+        boolean dropped = dropForeignKeys(own, columns -> true);
         return drop(own.origin().name(), each -> true) || dropped;
     }
 
     /** Drops the foreign keys from and to a column. Returns whether there was one. */
     boolean suspendOnColumn(TableName table, String column) {
         TableNote own = noteOf(table);
-        if (own == null) {
-            return false;
-        }
+        return own != null && dropForeignKeys(own, columns -> columns.contains(column));
+    }
+
+    /** Drops the foreign keys from and to a table, chosen by their columns in it. */
+    private boolean dropForeignKeys(TableNote own, Predicate<List<String>> chosen) {
         boolean dropped = false;
         for (TableNote note : notes.own()) {
-            dropped |= drop(
-                    note.origin().name(),
-                    each -> each.parent() != null
-                            && ((note.equals(own) && each.columns().contains(column))
-                                    || (own.isParentOf(each)
-                                            && each.parent().columns().contains(column))));
+            Predicate<Constraint> isChosen = key -> key.parent() != null
+                    && ((note.equals(own) && chosen.test(key.columns()))
+                            || (own.isParentOf(key) && chosen.test(key.parent().columns())));
+            dropped |= drop(note.origin().name(), isChosen);
         }
         return dropped;
     }

@@ -46,9 +46,9 @@ public final class TableNotes {
     private final Map<String, TableNote> own = new LinkedHashMap<>();
     private final List<TableNote> others = new ArrayList<>();
 
-    public TableNotes(Database database, Dialect dialect, @Nullable Store store, String connector) {
+    public TableNotes(Database database, @Nullable Store store, String connector) {
         this.database = database;
-        this.dialect = dialect;
+        this.dialect = database.dialect();
         this.store = store;
         this.owner = OWNER + connector;
     }

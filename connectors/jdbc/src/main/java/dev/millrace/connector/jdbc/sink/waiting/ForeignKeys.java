@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink.waiting;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.ValueStatements;
@@ -27,13 +26,11 @@ public final class ForeignKeys {
     private static final int LINKS_PER_QUERY = 100;
 
     private final Database database;
-    private final Dialect dialect;
     private final Map<TableName, List<ForeignKey>> byTable = new HashMap<>();
     private @Nullable List<ForeignKey> all;
 
-    public ForeignKeys(Database database, Dialect dialect) {
+    public ForeignKeys(Database database) {
         this.database = database;
-        this.dialect = dialect;
     }
 
     public void forget() {
@@ -88,10 +85,10 @@ public final class ForeignKeys {
         ForeignKey key = alike.get(0).key();
         boolean toChildren = alike.get(0).toChildren();
         TableName table = toChildren ? key.child() : key.parent();
-        String where = dialect.where(toChildren ? key.childColumns() : key.parentColumns());
+        String where = database.dialect().where(toChildren ? key.childColumns() : key.parentColumns());
         var keys = alike.stream().map(link -> link.values().values()).toList();
-        BitSet found =
-                database.call(handle -> new ValueStatements(handle.getConnection(), dialect).exist(table, where, keys));
+        BitSet found = database.call(
+                handle -> new ValueStatements(handle.getConnection(), database.dialect()).exist(table, where, keys));
         return IntStream.range(0, alike.size())
                 .filter(i -> found.get(i) == toChildren)
                 .mapToObj(alike::get)

@@ -33,8 +33,7 @@ class TableNotesTest {
 
     private TableNotes notesOfTask() {
         TableName table = config.offsetsTable();
-        return new TableNotes(
-                database, config.dialect(), new TableNotes.Store(table, List.of("C", "T", "P", "O", "NOTE")), "shop");
+        return new TableNotes(database, new TableNotes.Store(table, List.of("C", "T", "P", "O", "NOTE")), "shop");
     }
 
     @BeforeEach
