@@ -90,7 +90,7 @@ final class BinlogReader implements AutoCloseable {
         RowReader reader = new RowReader(
                 relation.table(),
                 Set.copyOf(relation.primaryKey()),
-                session.dialect().types(),
+                session.database().dialect(),
                 mapping,
                 false,
                 false,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.connector.jdbc.source.log.ChangeLog;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.NoLogException;
@@ -364,7 +363,7 @@ abstract class BinlogSuite extends BinlogFixture {
     void partial_rows_get_one_warning_that_names_the_setting() throws Exception {
         sql("insert into t values (1, 1, 1)");
         BinlogReader reader = begin();
-        LoggedWarnings warnings = closing(new LoggedWarnings(JdbcSourceTask.class));
+        LoggedWarnings warnings = closing(new LoggedWarnings(JdbcSourceConnector.class));
         sql("set binlog_row_image = MINIMAL", "update t set a = 7", "update t set a = 8");
         reader.read();
 

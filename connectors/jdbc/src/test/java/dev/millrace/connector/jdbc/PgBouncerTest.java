@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.connector.contract.LoggedWarnings;
-import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.testing.FreePorts;
 import java.io.IOException;
@@ -122,7 +121,7 @@ class PgBouncerTest {
         Process pooler =
                 start(folder, URI.create(PostgresServer.newDatabase().substring("jdbc:".length())), port, "session");
         try (TestSource source = mirror(awaitUrl(port));
-                var warnings = new LoggedWarnings(JdbcSourceTask.class)) {
+                var warnings = new LoggedWarnings(JdbcSourceConnector.class)) {
             assertThat(LogFixture.words(source.start().readAll())).isEqualTo("1=a");
             assertThat(warnings.lines()).anyMatch(line -> line.contains("the pooler has no free connection"));
         } finally {

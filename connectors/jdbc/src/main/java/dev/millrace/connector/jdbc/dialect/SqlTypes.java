@@ -98,11 +98,6 @@ public interface SqlTypes {
         return value;
     }
 
-    /** Returns whether {@link #read} can return {@link SpecialDate#ZERO}. */
-    default boolean hasZeroDates() {
-        return false;
-    }
-
     /** Reads a value for a copy that mixes types too. It has its column's type only if the sink stores that in the same form. */
     default @Nullable Object readAsStored(ResultSet row, int column, ColumnType type) throws SQLException {
         return read(row, column, type);
@@ -144,11 +139,6 @@ public interface SqlTypes {
 
     /** Returns whether the driver reports any column as JDBC's NUMERIC, the only type that Confluent's source maps. */
     default boolean hasNumeric() {
-        return true;
-    }
-
-    /** Returns whether a column holds only values of its declared type. */
-    default boolean enforcesTypes() {
         return true;
     }
 

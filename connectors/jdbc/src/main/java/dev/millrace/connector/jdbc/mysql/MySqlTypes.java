@@ -232,11 +232,6 @@ final class MySqlTypes implements SqlTypes {
         return number;
     }
 
-    @Override
-    public boolean hasZeroDates() {
-        return true;
-    }
-
     /** A BOOLEAN is a TINYINT, and the number 20240301 is a date. */
     @Override
     public boolean takes(ColumnType column, Object value) {

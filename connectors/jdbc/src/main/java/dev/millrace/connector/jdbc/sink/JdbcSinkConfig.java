@@ -64,7 +64,7 @@ public final class JdbcSinkConfig {
                 deletes(),
                 connection.zone(),
                 upper(SinkSettings.DATE_TIMEZONE).equals("UTC") ? ZoneOffset.UTC : connection.zone());
-        if (rules.fields().mixesTypes() && dialect().types().enforcesTypes()) {
+        if (rules.fields().mixesTypes() && !dialect().mixesTypes()) {
             throw new SettingException(
                     SinkSettings.MIXED_TYPES, "only SQLite mixes types in a column: remove the setting");
         }
@@ -140,7 +140,7 @@ public final class JdbcSinkConfig {
         return new DescribedTables.Rules(
                 names.format().equals("${topic}") && names.mapping().isEmpty() && !namesSchema,
                 !tableRules().foldsNames()
-                        && (dialect().types().enforcesTypes() || rules.fields().mixesTypes()),
+                        && (!dialect().mixesTypes() || rules.fields().mixesTypes()),
                 rules.action() == SinkRow.Action.UPSERT && rules.primaryKey().usesRecordKey(),
                 exactlyOnce()
                         && String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))

@@ -137,7 +137,7 @@ final class TableScan implements AutoCloseable {
         for (int i = 0; i < values.length; i++) {
             ColumnType.Kind kind = i < columns.size() ? columns.get(i).type().kind() : ColumnType.Kind.OTHER;
             boolean isBytes = kind == ColumnType.Kind.BYTES || kind == ColumnType.Kind.PADDED_BYTES;
-            Object value = !dialect.types().enforcesTypes()
+            Object value = dialect.mixesTypes()
                     ? rows.getObject(i + 1)
                     : isBytes ? rows.getBytes(i + 1) : rows.getString(i + 1);
             width += Integer.SIZE

@@ -20,13 +20,13 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         Relation relation = planner.relation();
         // A schema registry would refuse the field of a later column that is NOT NULL.
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
-        boolean enforcesTypes = planner.dialect().types().enforcesTypes();
+        boolean enforcesTypes = !config.connection.dialect().mixesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
         TableName table = relation.table();
         RowReader reader = new RowReader(
                 table == null ? null : TableName.in(table.schema(), topic.rowName()),
                 planner.keyColumns(),
-                planner.dialect().types(),
+                config.connection.dialect(),
                 config.types,
                 relaxes,
                 readsAsStored,

@@ -97,7 +97,7 @@ record ScanPlanner(
     /** SQLite's times are often in columns of text. */
     private List<ScanPlan> byCursor(ResultColumn cursor, Instant taskStart) {
         if (cursor.type().isDated()
-                || (!dialect.types().enforcesTypes() && cursor.type().kind() == ColumnType.Kind.TEXT)) {
+                || (config.connection.dialect().mixesTypes() && cursor.type().kind() == ColumnType.Kind.TEXT)) {
             return byTimestamp(List.of(cursor), uniqueKey(), hasNumberAsKey(), "", taskStart);
         }
         ScanPlan growing = incrementing(sortable(cursor, SourceSettings.CURSOR), Key.NONE);
@@ -178,7 +178,7 @@ record ScanPlanner(
                 key,
                 time.expression() + " IS NOT NULL" + furtherFilter,
                 initial == null ? Key.NONE : Key.of(timestamp.valueAt(initial)));
-        if (dialect.types().enforcesTypes() && !columns.stream().allMatch(ResultColumn::optional)) {
+        if (!config.connection.dialect().mixesTypes() && !columns.stream().allMatch(ResultColumn::optional)) {
             return List.of(dated);
         }
         return List.of(
@@ -194,7 +194,7 @@ record ScanPlanner(
                     "has no entry for " + relation + "; add one, or set timestamp.column.name");
         }
         for (ResultColumn column : columns) {
-            if (dialect.types().enforcesTypes() && !column.type().isDated()) {
+            if (!config.connection.dialect().mixesTypes() && !column.type().isDated()) {
                 throw new SettingException(
                         SourceSettings.TIMESTAMP_COLUMNS,
                         "column " + Printable.line(column.name()) + " of " + relation
@@ -301,7 +301,7 @@ record ScanPlanner(
                 column.name(),
                 sql(column),
                 column.type().kind(),
-                !dialect.types().enforcesTypes());
+                config.connection.dialect().mixesTypes());
     }
 
     private String sql(ResultColumn column) {

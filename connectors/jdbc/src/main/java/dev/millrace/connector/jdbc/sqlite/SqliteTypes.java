@@ -162,11 +162,6 @@ final class SqliteTypes implements SqlTypes {
     }
 
     @Override
-    public boolean enforcesTypes() {
-        return false;
-    }
-
-    @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {
         if (value instanceof String text) {
             if (column.kind() != Kind.TEXT && NUMBER.matcher(text).matches() && !keepsText(column)) {

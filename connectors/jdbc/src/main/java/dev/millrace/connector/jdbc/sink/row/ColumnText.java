@@ -29,7 +29,7 @@ public final class ColumnText {
     /** Writes one of the driver's values, or the database's text of a value. */
     public static String of(Dialect dialect, ColumnType type, Object value) {
         try {
-            if (!dialect.types().enforcesTypes()) {
+            if (dialect.mixesTypes()) {
                 return ofAnyType(type, value);
             }
             return switch (type.kind()) {

@@ -203,7 +203,7 @@ public final class Mismatches {
         return switch (given) {
             case STRUCT, MAP -> !engine.dialect().types().holdsDocuments(column);
             case ARRAY -> !engine.dialect().types().holdsDocuments(column) && column.element() == null;
-            case BYTES -> column.isTemporal() && engine.dialect().types().enforcesTypes();
+            case BYTES -> column.isTemporal() && !engine.dialect().mixesTypes();
 
             default -> false;
         };

@@ -40,7 +40,7 @@ final class StoredForm {
 
     /** @param wasList whether the sink has written the value from a list */
     Object of(Object value, boolean wasList) {
-        if (!dialect.types().enforcesTypes()) {
+        if (dialect.mixesTypes()) {
             return value;
         }
         return switch (type.kind()) {

@@ -30,9 +30,11 @@ final class GrownTypes {
     private static final Schema ANY_DECIMAL = TypeNames.builder("decimal").build();
 
     private final SqlTypes types;
+    private final boolean mixesTypes;
 
     GrownTypes(Dialect dialect) {
         this.types = dialect.types();
+        this.mixesTypes = dialect.mixesTypes();
     }
 
     /** Returns whether the database would refuse a value that the sink leaves to it. */
@@ -86,7 +88,7 @@ final class GrownTypes {
 
     /** SQLite's NUMERIC and its DECIMAL BLOB differ only in their names. */
     private boolean isSame(ColumnType wider, ColumnType column) {
-        return holds(column, wider) && (types.enforcesTypes() || wider.name().equalsIgnoreCase(column.name()));
+        return holds(column, wider) && (!mixesTypes || wider.name().equalsIgnoreCase(column.name()));
     }
 
     /** A column of decimals never becomes one of floats, and a decimal of any scale comes before text. */

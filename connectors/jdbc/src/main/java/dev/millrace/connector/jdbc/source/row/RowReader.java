@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.source.row;
 
+import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Matrix;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.ColumnType;
@@ -56,6 +57,7 @@ public final class RowReader {
     private final Set<String> keyColumns;
     private final SqlTypes sqlTypes;
     private final TypeMapping mapping;
+    private final boolean hasZeroDates;
     private final boolean relaxes;
     private final boolean readsAsStored;
     private final UnaryOperator<Schema> described;
@@ -80,7 +82,7 @@ public final class RowReader {
     public RowReader(
             @Nullable TableName table,
             Set<String> keyColumns,
-            SqlTypes sqlTypes,
+            Dialect dialect,
             TypeMapping mapping,
             boolean relaxes,
             boolean readsAsStored,
@@ -90,7 +92,8 @@ public final class RowReader {
         this.relaxes = relaxes;
         this.table = table;
         this.keyColumns = keyColumns;
-        this.sqlTypes = sqlTypes;
+        this.sqlTypes = dialect.types();
+        this.hasZeroDates = dialect.hasZeroDates();
         this.mapping = mapping;
     }
 
@@ -120,7 +123,7 @@ public final class RowReader {
     }
 
     private boolean mayBecomeNull(ResultColumn column) {
-        boolean turnsZeroIntoNull = sqlTypes.hasZeroDates() && column.type().isDated() && !mapping.keepsTimes();
+        boolean turnsZeroIntoNull = hasZeroDates && column.type().isDated() && !mapping.keepsTimes();
         return (relaxes || turnsZeroIntoNull || nulled.contains(column.name())) && !keyColumns.contains(column.name());
     }
 
