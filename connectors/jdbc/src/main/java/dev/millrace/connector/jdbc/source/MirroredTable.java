@@ -103,7 +103,7 @@ final class MirroredTable {
     }
 
     /** Offsets store a digest of this text, so it must never change. */
-    private static List<?> identityOf(ResultColumn key) {
+    static List<?> identityOf(ResultColumn key) {
         ColumnType type = key.type().single();
         return switch (type.kind()) {
             case WHOLE_NUMBER -> List.of(key.name(), "INT" + type.size(), 0, 0);
