@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.reload;
 
+import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -155,7 +156,7 @@ final class SourceTables {
     /** Selects the source partitions of some topics of a source that is no mirror. */
     Predicate<Map<String, ? extends @Nullable Object>> offsetsOf(Set<String> selected) {
         if (ofTables.isEmpty() && selected.equals(topics)) {
-            return partition -> true;
+            return partition -> !MirrorOffsets.isOwn(partition); // The tables keep their topics.
         }
         if (ofTables.isEmpty()
                 && offsets.stream()
