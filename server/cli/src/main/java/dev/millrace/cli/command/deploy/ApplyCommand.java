@@ -29,6 +29,7 @@ import dev.millrace.pipeline.sql.Descriptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
@@ -111,6 +112,11 @@ public final class ApplyCommand extends RestCommand {
     }
 
     static Plan plan(Invocation invocation, RestClient client) throws UsageException {
+        if (!DeclarationArgument.path(invocation).toString().matches(".*\\.(json|properties)")) {
+            // The ends load while the file is parsed. The call below reports a failure.
+            var unused = CompletableFuture.supplyAsync(
+                    () -> LocalPlugins.ends(List.of()).types());
+        }
         Declaration declaration = DeclarationArgument.read(invocation, Map.of());
         DeclarationArgument.requireContent(invocation, declaration);
         Descriptions descriptions = declaration.queries().isEmpty()
