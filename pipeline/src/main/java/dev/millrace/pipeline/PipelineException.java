@@ -1,33 +1,65 @@
 package dev.millrace.pipeline;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
+import java.util.Optional;
 
-/** An error in a pipeline file. The message is one line with the cause, the place and the remedy. */
+/** Errors in a pipeline file or its run. The message has one line for each, with the place, the cause and the remedy. */
 public final class PipelineException extends RuntimeException {
-
     private static final long serialVersionUID = 1L;
 
-    private final boolean hasSeveralLines;
+    private final transient List<Problem> problems;
 
-    public PipelineException(String message) {
-        super(message);
-        this.hasSeveralLines = false;
+    /** @param error a {@link Problem}, or a part for {@link Text#of} */
+    public PipelineException(Object error) {
+        this(List.of(error));
     }
 
-    /** Reports several errors, such as those of the compiler, each on a line of its own. */
-    public PipelineException(List<String> lines) {
-        super(String.join("\n", lines));
-        this.hasSeveralLines = true;
+    /** Reports several errors, such as those of the compiler. */
+    public PipelineException(List<?> errors) {
+        this.problems = errors.stream().map(PipelineException::problem).toList();
     }
 
-    public PipelineException(String message, Throwable cause) {
-        super(message, cause);
-        this.hasSeveralLines = false;
+    public PipelineException(Object error, Throwable cause) {
+        this(error instanceof String message ? Problem.from(cause, message) : error);
+        initCause(cause);
+    }
+
+    /** Returns the error at a {@linkplain Term#line line} of a file. */
+    public static PipelineException at(Term line, Object text) {
+        return new PipelineException(Text.of(line, ": ", text));
+    }
+
+    private static Problem problem(Object error) {
+        Problem problem = error instanceof Problem own ? own : Problem.of(Code.OTHER, error);
+        return lineOf(problem).isPresent() ? problem.orCode(Code.INVALID_PIPELINE) : problem;
+    }
+
+    /** Returns the line of a file that an error begins with. */
+    public static Optional<Term> lineOf(Problem error) {
+        return error.text().terms().stream().findFirst().filter(term -> term.kind() == Term.Kind.LINE);
+    }
+
+    public static Problem withoutLine(Problem error) {
+        return lineOf(error)
+                .map(line -> error.edit(text -> text.substring((line + ": ").length())))
+                .orElse(error);
+    }
+
+    public List<Problem> problems() {
+        return problems;
     }
 
     /** Returns the message of each error. */
     public List<String> lines() {
-        String message = String.valueOf(getMessage());
-        return hasSeveralLines ? message.lines().toList() : List.of(message);
+        return problems.stream().map(Problem::toString).toList();
+    }
+
+    @Override
+    public String getMessage() {
+        return String.join("\n", lines());
     }
 }

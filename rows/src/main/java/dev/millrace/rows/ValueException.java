@@ -49,6 +49,10 @@ public final class ValueException extends Exception implements Problem.Carrier {
         return reason.toString();
     }
 
+    public Text typedReason() {
+        return Text.of(reason);
+    }
+
     /** Returns the field that holds the value itself; null for a whole key or value. */
     public @Nullable String innermostField() {
         return innermostField;

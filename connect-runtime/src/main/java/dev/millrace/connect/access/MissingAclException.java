@@ -1,5 +1,8 @@
 package dev.millrace.connect.access;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.ProblemException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The brokers have refused one of Millrace's own clients. Their errors name no operation, and often no resource, so the caller
  * adds the right that its request needs.
  */
-public final class MissingAclException extends ConnectException {
+public final class MissingAclException extends ProblemException {
 
     /**
      * The login that lacks a right.
@@ -51,7 +54,7 @@ public final class MissingAclException extends ConnectException {
     private static final int CAUSES_MAX = 32;
 
     private MissingAclException(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Problem.of(Code.ACCESS_DENIED, message), cause);
     }
 
     /** Returns the error with the right and its remedy if an ACL is missing, and else unchanged. The cause stays the same. */

@@ -14,22 +14,22 @@ public record ApplyReport(
         List<Change> changes,
         Map<String, Change.Outcome> topics,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Change.Outcome> repairs,
-        List<Problem> problems) {
+        List<Diagnostic> problems) {
 
     public ApplyReport {
         repairs = repairs == null ? Map.of() : repairs;
     }
 
-    public ApplyReport(List<Change> changes, Map<String, Change.Outcome> topics, List<Problem> problems) {
+    public ApplyReport(List<Change> changes, Map<String, Change.Outcome> topics, List<Diagnostic> problems) {
         this(changes, topics, Map.of(), problems);
     }
 
-    public ApplyReport withProblems(List<Problem> all) {
+    public ApplyReport withProblems(List<Diagnostic> all) {
         return new ApplyReport(changes, topics, repairs, all);
     }
 
     public boolean failed() {
-        return problems.stream().anyMatch(Problem::blocks);
+        return problems.stream().anyMatch(Diagnostic::blocks);
     }
 
     public boolean differs() {

@@ -19,7 +19,7 @@ public final class ClaimRules {
             List<Step> steps,
             Map<String, List<String>> claims,
             Function<String, @Nullable String> owner,
-            Consumer<Problem> problems) {
+            Consumer<Diagnostic> problems) {
         Map<String, List<String>> others = new TreeMap<>(claims);
         steps.forEach(step -> others.remove(step.connector()));
         for (Step step : steps) {
@@ -33,12 +33,12 @@ public final class ClaimRules {
         }
     }
 
-    private static Optional<Problem> conflict(Step step, String other, @Nullable String owner, List<String> held) {
+    private static Optional<Diagnostic> conflict(Step step, String other, @Nullable String owner, List<String> held) {
         if (owner != null && owner.equals(step.deployment())) {
             return Optional.empty();
         }
         return overlap(step.claims(), held)
-                .map(topic -> Problem.error(
+                .map(topic -> Diagnostic.error(
                         step.connector(),
                         "",
                         (step.deployment() == null ? "this pipeline" : "pipeline " + step.deployment())

@@ -47,7 +47,7 @@ public interface ConnectCluster {
     /** Returns the config with its secrets hidden. */
     Map<String, String> mask(Map<String, String> config);
 
-    List<Problem> validate(String name, Map<String, String> config);
+    List<Diagnostic> validate(String name, Map<String, String> config);
 
     /**
      * Compares the tables of sources with the sinks and jobs that read them.
@@ -55,7 +55,7 @@ public interface ConnectCluster {
      * @param configs valid ones, by name
      * @param isNew selects the connectors that get another config
      */
-    default List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+    default List<Diagnostic> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
         return List.of();
     }
 
@@ -70,10 +70,10 @@ public interface ConnectCluster {
     }
 
     /** Returns the topics that don't exist, and reports those that differ or can't be created. */
-    List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems);
+    List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Diagnostic> problems);
 
     /** Notes for a later purge which topics of the steps exist, before the missing ones are created. */
-    default void noteFootprints(List<Step> steps, List<ApplyRequest.Topic> missing, Consumer<Problem> warnings) {}
+    default void noteFootprints(List<Step> steps, List<ApplyRequest.Topic> missing, Consumer<Diagnostic> warnings) {}
 
     void createTopic(ApplyRequest.Topic topic);
 

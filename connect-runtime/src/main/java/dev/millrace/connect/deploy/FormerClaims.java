@@ -22,7 +22,7 @@ public final class FormerClaims {
 
     private FormerClaims() {}
 
-    static void check(List<Step> steps, ConnectCluster cluster, Consumer<Problem> problems) {
+    static void check(List<Step> steps, ConnectCluster cluster, Consumer<Diagnostic> problems) {
         List<Entry> history = cluster.formerClaims();
         for (Step step : steps) {
             if (step.changes() && step.after() != null && mayInherit(step, history)) {
@@ -42,12 +42,12 @@ public final class FormerClaims {
                         && ClaimRules.overlap(step.claims(), entry.claims()).isPresent());
     }
 
-    private static Optional<Problem> refusal(Step step, String topic, List<Entry> history) {
+    private static Optional<Diagnostic> refusal(Step step, String topic, List<Entry> history) {
         return history.stream()
                 .filter(entry -> ClaimRules.covers(entry.claims(), topic))
                 .max(Comparator.comparingLong(Entry::timeMs))
                 .filter(last -> last.isForeignTo(step))
-                .map(last -> Problem.error(
+                .map(last -> Diagnostic.error(
                         step.connector(),
                         "",
                         "topic " + topic + " still has the records of "

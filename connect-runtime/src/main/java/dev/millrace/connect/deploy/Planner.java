@@ -26,9 +26,9 @@ final class Planner {
     private final ConnectCluster cluster;
     private final Map<String, Owner> owners;
     private final Map<String, List<String>> claims;
-    private final Consumer<Problem> problems;
+    private final Consumer<Diagnostic> problems;
 
-    Planner(ConnectCluster cluster, Consumer<Problem> problems) {
+    Planner(ConnectCluster cluster, Consumer<Diagnostic> problems) {
         this.cluster = cluster;
         this.owners = new TreeMap<>(cluster.owners());
         this.claims = new TreeMap<>(cluster.claims());
@@ -53,7 +53,7 @@ final class Planner {
         for (String deployment : deployments) {
             List<String> parts = parts(deployment);
             if (parts.isEmpty()) {
-                problems.accept(Problem.error(
+                problems.accept(Diagnostic.error(
                         "", "", "no connector in deployment " + deployment + ": millrace get lists the deployments"));
             }
             all.addAll(parts);
@@ -87,7 +87,7 @@ final class Planner {
         for (String name : names) {
             Deployed present = cluster.connector(name).orElse(null);
             if (present == null) {
-                problems.accept(Problem.error(name, "", "no such connector: millrace get lists them"));
+                problems.accept(Diagnostic.error(name, "", "no such connector: millrace get lists them"));
             } else {
                 var change = new Change(
                         name, isJob(present), Action.DELETE, present.state(), List.of(), Change.Outcome.NOT_APPLIED);
@@ -116,7 +116,7 @@ final class Planner {
                 && owner != null
                 && !owner.equals(request.deployment())
                 && !request.has(Flag.TAKE_OVER)) {
-            problems.accept(Problem.error(
+            problems.accept(Diagnostic.error(
                     name,
                     "",
                     "belongs to deployment " + owner + ": pass --deployment " + owner
@@ -155,7 +155,7 @@ final class Planner {
                 config.put(setting, stored);
             } else if (value.contains(HIDDEN) && holdsSecret(wanted.config(), setting)) {
                 problems.accept(
-                        Problem.error(
+                        Diagnostic.error(
                                 wanted.name(),
                                 setting,
                                 setting + " contains " + HIDDEN

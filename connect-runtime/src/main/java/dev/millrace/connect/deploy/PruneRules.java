@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class PruneRules {
     private PruneRules() {}
 
-    static List<String> select(ApplyRequest request, Map<String, Owner> owners, Consumer<Problem> problems) {
+    static List<String> select(ApplyRequest request, Map<String, Owner> owners, Consumer<Diagnostic> problems) {
         Map<String, Owner> undeclared = new TreeMap<>(owners);
         undeclared.values().removeIf(owner -> !owner.deployment().equals(request.deployment()));
         int owned = undeclared.size();
@@ -20,13 +20,13 @@ final class PruneRules {
         }
         if (request.deployment() == null) {
             problems.accept(
-                    Problem.error(
+                    Diagnostic.error(
                             "",
                             "",
                             "--prune deletes only within a named deployment: pass --deployment NAME with every apply of these files"));
         }
         if (owned > 0 && undeclared.size() == owned) {
-            problems.accept(Problem.error(
+            problems.accept(Diagnostic.error(
                     "",
                     "",
                     "--prune would delete every connector of deployment " + request.deployment() + " ("
@@ -35,7 +35,7 @@ final class PruneRules {
         undeclared.forEach((name, owner) -> {
             if (owner.drifted()) {
                 problems.accept(
-                        Problem.error(
+                        Diagnostic.error(
                                 name,
                                 "",
                                 "another tool has changed it since the last apply, so --prune does not delete it: use millrace delete, or declare it again"));

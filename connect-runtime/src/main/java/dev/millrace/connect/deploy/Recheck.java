@@ -8,4 +8,4 @@ import java.util.List;
  * @param needed false if another rollout has made the same changes
  * @param conflicts the errors that other changes have caused since the first comparison
  */
-public record Recheck(boolean needed, List<Problem> conflicts) {}
+public record Recheck(boolean needed, List<Diagnostic> conflicts) {}

@@ -16,6 +16,6 @@ public record Repair(String description, boolean needed, Runnable action, Runnab
     public interface Finder {
         Finder NONE = (steps, problems) -> List.of();
 
-        List<Repair> find(List<Step> steps, Consumer<Problem> problems);
+        List<Repair> find(List<Step> steps, Consumer<Diagnostic> problems);
     }
 }

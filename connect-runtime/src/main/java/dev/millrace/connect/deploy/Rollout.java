@@ -21,7 +21,7 @@ public final class Rollout {
     private final ConnectCluster cluster;
     private final Cause cause;
     private final Function<Planner, List<Step>> comparison;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<Diagnostic> problems = new ArrayList<>();
     private final Map<String, Outcome> topics = new LinkedHashMap<>();
     private final Map<String, Outcome> repairs = new LinkedHashMap<>();
     private final Map<String, StateForecast> forecasts = new HashMap<>();
@@ -78,7 +78,7 @@ public final class Rollout {
         List<ApplyRequest.Topic> missing = cluster.missingTopics(request.topics(), problems::add);
         missing.forEach(topic -> topics.put(topic.name(), Outcome.NOT_APPLIED));
         List<Step> changes = steps.stream().filter(Step::changes).toList();
-        boolean valid = problems.stream().noneMatch(Problem::blocks);
+        boolean valid = problems.stream().noneMatch(Diagnostic::blocks);
         List<Repair> needed = valid ? finder.find(steps, problems::add) : List.of();
         needed.forEach(repair -> repairs.put(repair.description(), Outcome.NOT_APPLIED));
         WriteResult written;
@@ -119,8 +119,8 @@ public final class Rollout {
                     ? StateForecast.NONE
                     : cluster.forecast(step.after().config());
             forecasts.put(step.connector(), forecast);
-            forecast.errors().forEach(error -> problems.add(Problem.error(step.connector(), "", error)));
-            forecast.warnings().forEach(warning -> problems.add(Problem.warning(step.connector(), warning)));
+            forecast.errors().forEach(error -> problems.add(Diagnostic.error(step.connector(), "", error)));
+            forecast.warnings().forEach(warning -> problems.add(Diagnostic.warning(step.connector(), warning)));
         }
     }
 
@@ -139,13 +139,17 @@ public final class Rollout {
             }
         }
         if (!changed.isEmpty()) {
-            for (Problem problem : cluster.checkTables(valid, changed::contains)) {
+            for (Diagnostic problem : cluster.checkTables(valid, changed::contains)) {
                 // A cleared table may be made again.
                 boolean mayPass = recomputes
                         && steps.stream()
                                 .anyMatch(step -> step.connector().equals(problem.connector())
                                         && !step.change().job());
-                problems.add(mayPass ? Problem.warning(problem.connector(), problem.message()) : problem);
+                problems.add(
+                        mayPass
+                                ? Diagnostic.of(
+                                        problem.connector(), problem.problem().asWarning())
+                                : problem);
             }
         }
     }
@@ -155,7 +159,7 @@ public final class Rollout {
             cluster.noteFootprints(steps, missing, problems::add);
             return true;
         } catch (RuntimeException e) {
-            problems.add(Problem.failure("", "no connector was changed", e));
+            problems.add(Diagnostic.failure("", "no connector was changed", e));
             return false;
         }
     }
@@ -168,10 +172,10 @@ public final class Rollout {
                 repairs.put(repair.description(), Outcome.APPLIED);
             } catch (RuntimeException e) {
                 if (repair.needed()) {
-                    problems.add(Problem.failure("", "no connector was changed", e));
+                    problems.add(Diagnostic.failure("", "no connector was changed", e));
                     return false;
                 }
-                problems.add(Problem.warning("", "could not " + repair.description() + ": " + e.getMessage()));
+                problems.add(Diagnostic.warning("", "could not " + repair.description() + ": " + e.getMessage()));
             }
         }
         return true;
@@ -181,7 +185,7 @@ public final class Rollout {
         try {
             repair.after().run();
         } catch (RuntimeException e) {
-            problems.add(Problem.failure("", "a source may still be stopped, check millrace get", e));
+            problems.add(Diagnostic.failure("", "a source may still be stopped, check millrace get", e));
         }
     }
 
@@ -194,13 +198,13 @@ public final class Rollout {
             }
             return true;
         } catch (RuntimeException e) {
-            problems.add(Problem.failure("", "no connector was changed", e));
+            problems.add(Diagnostic.failure("", "no connector was changed", e));
             return false;
         }
     }
 
     private Recheck recheck(List<Step> compared) {
-        List<Problem> errors = new ArrayList<>();
+        List<Diagnostic> errors = new ArrayList<>();
         List<Step> present = comparison.apply(new Planner(cluster, errors::add));
         if (errors.isEmpty() && present.stream().noneMatch(Step::changes)) {
             return new Recheck(false, List.of());
@@ -212,8 +216,8 @@ public final class Rollout {
         return new Recheck(true, changed.isEmpty() ? errors : List.of(changedMeanwhile(changed)));
     }
 
-    private static Problem changedMeanwhile(List<String> names) {
-        return Problem.error(
+    private static Diagnostic changedMeanwhile(List<String> names) {
+        return Diagnostic.error(
                 "",
                 "",
                 "another client has changed " + names.get(0)

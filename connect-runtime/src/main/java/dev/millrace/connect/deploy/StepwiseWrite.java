@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes a rollout without a transaction: its steps in order, and their undo in reverse order when one fails. */
 public final class StepwiseWrite {
     private final StepwiseCluster cluster;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<Diagnostic> problems = new ArrayList<>();
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
     private StepwiseWrite(StepwiseCluster cluster) {
@@ -87,7 +87,7 @@ public final class StepwiseWrite {
             action.run();
             return true;
         } catch (RuntimeException e) {
-            problems.add(Problem.failure(connector, consequence, e));
+            problems.add(Diagnostic.failure(connector, consequence, e));
             return false;
         }
     }

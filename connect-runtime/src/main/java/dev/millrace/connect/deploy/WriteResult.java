@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
  *
  * @param outcomes by connector; a change that is missing is not applied
  */
-public record WriteResult(Map<String, Outcome> outcomes, List<Problem> problems) {
+public record WriteResult(Map<String, Outcome> outcomes, List<Diagnostic> problems) {
     static final WriteResult NOTHING = new WriteResult(Map.of(), List.of());
 
     /** Returns the result of a write in which all changes have the same outcome. */
-    public static WriteResult of(List<Step> changes, Outcome outcome, List<Problem> problems) {
+    public static WriteResult of(List<Step> changes, Outcome outcome, List<Diagnostic> problems) {
         return new WriteResult(changes.stream().collect(Collectors.toMap(Step::connector, step -> outcome)), problems);
     }
 

@@ -3,6 +3,8 @@ package dev.millrace.connect.health;
 import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.health.Symptoms.Standstill;
 import dev.millrace.connect.health.Trouble.State;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,7 @@ public final class HealthState {
     }
 
     /** A source that asks its other end once a minute idles in between, which must not count as a recovery. */
-    private void onSetback(String cause, long nowMs) {
+    private void onSetback(Problem cause, long nowMs) {
         long gapMs = setbackMs == NEVER ? NEVER : nowMs - setbackMs;
         quietMs = gapMs > SETBACK_GAP_MS_MAX ? QUIET_MS : Math.max(quietMs, 2 * gapMs);
         setbackMs = nowMs;
@@ -87,15 +89,15 @@ public final class HealthState {
     /** An error says more than the wait of the next attempt. */
     private void onStall(Standstill standstill) {
         if (trouble == null || trouble.state() == State.STALLED) {
-            toTrouble(State.STALLED, standstill.cause(), standstill.sinceMs());
+            toTrouble(State.STALLED, Problem.of(Code.STALLED, standstill.cause()), standstill.sinceMs());
         } else {
-            toTrouble(State.RETRYING, trouble.cause(), standstill.sinceMs());
+            toTrouble(State.RETRYING, trouble.problem(), standstill.sinceMs());
         }
     }
 
     private void onCalm(Trouble last, Evidence evidence, long nowMs) {
         if (last.state() == State.FAILED) {
-            trouble = new Trouble(State.RETRYING, last.cause(), last.since());
+            trouble = new Trouble(State.RETRYING, last.problem(), last.since());
         }
         if (needsEvidence && evidence == Evidence.NONE) {
             calmSinceMs = NEVER;
@@ -108,7 +110,7 @@ public final class HealthState {
         }
     }
 
-    private void toTrouble(State state, String cause, long sinceMs) {
+    private void toTrouble(State state, Problem cause, long sinceMs) {
         trouble = new Trouble(state, cause, trouble == null ? sinceMs : trouble.since());
         calmSinceMs = NEVER;
     }

@@ -2,6 +2,8 @@ package dev.millrace.connect.health;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -36,13 +38,15 @@ public record MirrorFigures(
     }
 
     /** Returns the warning about the database's disk. Its text has no figure that changes, so that it counts once. */
-    public Optional<String> warning() {
+    public Optional<Problem> warning() {
         if (retainedBytes == null || (!halted && retainedBytes <= RETAINED_BYTES_MAX)) {
             return Optional.empty();
         }
-        return Optional.of(
-                halted
-                        ? "The database keeps its log while this mirror does not read it, which can fill its disk: let the mirror continue, or delete it"
-                        : "The database keeps over 1 GiB of log for this mirror: watch its disk until the mirror has caught up, and end long transactions");
+        return Optional.of(Problem.of(
+                        Code.RETAINED_LOG,
+                        halted
+                                ? "The database keeps its log while this mirror does not read it, which can fill its disk: let the mirror continue, or delete it"
+                                : "The database keeps over 1 GiB of log for this mirror: watch its disk until the mirror has caught up, and end long transactions")
+                .asWarning());
     }
 }

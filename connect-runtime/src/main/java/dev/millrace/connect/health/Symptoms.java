@@ -1,5 +1,6 @@
 package dev.millrace.connect.health;
 
+import dev.millrace.rows.contract.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param standstill the wait that it is in
  */
 public record Symptoms(
-        @Nullable String failure,
+        @Nullable Problem failure,
         boolean paused,
-        @Nullable String outage,
-        @Nullable String setback,
+        @Nullable Problem outage,
+        @Nullable Problem setback,
         @Nullable Standstill standstill,
         Evidence evidence) {
 

@@ -1,5 +1,7 @@
 package dev.millrace.connect.health;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -10,11 +12,25 @@ import java.util.Locale;
  *
  * @param cause the latest one, in one line
  * @param since milliseconds since 1970. It stays when the state or the cause changes.
+ * @param problem the cause as a value
  */
-public record Trouble(State state, String cause, long since) {
+public record Trouble(State state, String cause, long since, Problem problem) {
 
     public static final Comparator<Trouble> WORST_FIRST =
             Comparator.comparing(Trouble::state).thenComparingLong(Trouble::since);
+
+    public Trouble {
+        problem =
+                problem == null ? Problem.of(Code.OTHER, cause) : problem; // Workers of earlier releases publish none.
+    }
+
+    public Trouble(State state, Problem problem, long since) {
+        this(state, problem.toString(), since, problem);
+    }
+
+    public Trouble(State state, String cause, long since) {
+        this(state, Problem.of(state == State.STALLED ? Code.STALLED : Code.OTHER, cause), since);
+    }
 
     /** From the worst to the best. */
     public enum State {
@@ -36,7 +52,7 @@ public record Trouble(State state, String cause, long since) {
         return stateAndTime() + ": " + cause;
     }
 
-    public Trouble withCause(String other) {
+    public Trouble withCause(Problem other) {
         return new Trouble(state, other, since);
     }
 }

@@ -5,6 +5,8 @@ import dev.millrace.connect.health.Symptoms.Standstill;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,11 +46,11 @@ public final class Vitals {
     }
 
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
-    private final AtomicReference<@Nullable String> newSetback = new AtomicReference<>();
+    private final AtomicReference<@Nullable Problem> newSetback = new AtomicReference<>();
     private final AtomicBoolean evidenceWanted = new AtomicBoolean();
     private volatile @Nullable Object plugin;
     private volatile long comparedAtMs = MirrorState.NEVER;
-    private volatile @Nullable String setback;
+    private volatile @Nullable Problem setback;
     private volatile boolean passed;
     private volatile Evidence idleness = Evidence.NONE;
     private volatile Call call = Call.PLUGIN;
@@ -57,7 +59,7 @@ public final class Vitals {
     private volatile BooleanSupplier longWork = () -> false;
 
     /** Notes the error of a call that is tried again. */
-    public void onSetback(String cause) {
+    public void onSetback(Problem cause) {
         passed = false;
         idleness = Evidence.NONE;
         setback = cause;
@@ -149,12 +151,12 @@ public final class Vitals {
     }
 
     /** Returns the last setback, unless a record has passed since. */
-    public @Nullable String setback() {
+    public @Nullable Problem setback() {
         return setback;
     }
 
     /** Returns the last setback since the previous call. */
-    public @Nullable String takeSetback() {
+    public @Nullable Problem takeSetback() {
         return newSetback.getAndSet(null);
     }
 
@@ -162,10 +164,10 @@ public final class Vitals {
         return passed ? Evidence.PASSED : idleness;
     }
 
-    public @Nullable String outage() {
+    public @Nullable Problem outage() {
         Supplier<String> word = outage;
-        String cause = contact().map(Contact::outage).orElseGet(() -> word == null ? "" : word.get());
-        return cause.isEmpty() ? null : cause;
+        String cause = word == null ? "" : word.get();
+        return contact().flatMap(Contact::outage).orElse(cause.isEmpty() ? null : Problem.of(Code.UNREACHABLE, cause));
     }
 
     /** Returns the longest wait of the part's clients and further threads. */

@@ -2,6 +2,7 @@ package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -38,7 +39,7 @@ public final class MirrorSettings {
     /** @throws ConnectException when one task would not see all rows, or its offsets could tell of other records than its topics have */
     public static void requireFitting(Map<String, String> config, boolean commitsEachPoll) {
         if (!config.getOrDefault("tasks.max", "1").strip().equals("1")) {
-            throw new ConnectException("A mirror has one task: set tasks.max=1");
+            throw Code.INVALID_SETTING.error("A mirror has one task: set {tasks.max=1}");
         }
         if (!commitsEachPoll) {
             throw new ConnectException(

@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.SubmittedRecords.Offsets;
 import dev.millrace.connect.task.SubmittedRecords.Submitted;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -136,7 +137,7 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     private void sendFailed(
             SourceRecord original, ProducerRecord<byte[], byte[]> record, Submitted token, Exception error) {
         if (!policy.tolerateAll() || !speaksOfRecord(error)) {
-            counters.fail(error.toString());
+            counters.fail(Problem.from(error, error.toString()));
             fail(Failures.ofSend(record.topic(), original, TransactionRecords.bytes(record), error));
             return;
         }

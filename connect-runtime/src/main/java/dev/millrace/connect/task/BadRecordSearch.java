@@ -1,5 +1,7 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,9 +150,11 @@ final class BadRecordSearch {
             return 0;
         }
         if (consecutive >= settings.recovery().consecutiveMax()) {
-            String message = (consecutive + 1)
-                    + " records in a row have failed, so the task waits for its target. If the records are at fault, raise errors.deadletterqueue.put.consecutive.max. Last error: "
-                    + error;
+            Problem message = Code.UNREACHABLE.of(
+                    "{} records in a row have failed, so the task waits for its target. If the records are at fault, raise"
+                            + " {errors.deadletterqueue.put.consecutive.max}. Last error: {}",
+                    consecutive + 1,
+                    error);
             LOG.warn("Write will be tried again: task={} error={}", settings.id(), message);
             settings.counters().waitAfter(message);
             return OUTAGE_RETRY_MS;

@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class ErrorHandler {
             if (timeoutMs >= 0 && clock.nowMs() + delayMs > startedMs + timeoutMs) {
                 throw giveUpOrFail(stage, executing, last);
             }
-            counters.waitAfter(Failures.reason(last));
+            counters.waitAfter(Failures.problem(last));
             if (!clock.pause(delayMs)) {
                 throw new TaskStoppingException(last);
             }
@@ -131,12 +132,12 @@ public final class ErrorHandler {
      * @throws ConnectException when the policy does not tolerate it
      */
     synchronized Future<?> giveUp(FailedRecord failed) {
-        String description = Failures.of(failed);
+        Problem description = Failures.of(failed);
         counters.fail(description);
         if (!policy.tolerateAll()) {
             // Monitors search the trace for Kafka Connect's words.
-            refused = new ConnectException(
-                    description, new ConnectException("Tolerance exceeded in error handler", failed.error()));
+            refused = description.toException(
+                    new ConnectException("Tolerance exceeded in error handler", failed.error()));
             throw refused;
         }
         if (failed.source() != null) {

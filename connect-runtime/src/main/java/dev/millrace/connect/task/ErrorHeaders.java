@@ -2,14 +2,21 @@ package dev.millrace.connect.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.connect.json.LenientJson;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.ProblemException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and reads the headers that describe the failure of a dead letter (KIP-298). */
@@ -28,6 +35,9 @@ public final class ErrorHeaders {
     public static final String MESSAGE = PREFIX + "exception.message";
     public static final String STACK_TRACE = PREFIX + "exception.stacktrace";
 
+    /** Millrace's own: the message as JSON, if it is a {@link Problem}. */
+    private static final String PROBLEM = "__millrace.errors.problem";
+
     /** Messages often quote the record, which would make a dead letter several times as large as the record. */
     private static final int TEXT_CHARS_MAX = 32_000;
 
@@ -39,12 +49,34 @@ public final class ErrorHeaders {
         add(headers, TASK, failed.task().task());
         add(headers, STAGE, failed.stage());
         add(headers, CLASS, failed.executing().getName());
-        add(headers, EXCEPTION, failed.error().getClass().getName());
+        add(
+                headers,
+                EXCEPTION,
+                (failed.error() instanceof ProblemException
+                                ? ConnectException.class
+                                : failed.error().getClass())
+                        .getName());
         String message = failed.error().getMessage();
         add(headers, MESSAGE, message == null ? null : shorten(hide.apply(message)));
         StringWriter trace = new StringWriter();
         failed.error().printStackTrace(new PrintWriter(trace, true));
         add(headers, STACK_TRACE, shorten(hide.apply(trace.toString())));
+        if (failed.error() instanceof Problem.Carrier carrier) {
+            headers.add(PROBLEM, LenientJson.bytes(carrier.problem().hide(text -> shorten(hide.apply(text)))));
+        }
+    }
+
+    /** Returns the message of a dead letter as a value. */
+    public static Problem problem(Headers headers, String message) {
+        Problem plain = Problem.of(Code.BAD_ROW, message);
+        try {
+            return Optional.ofNullable(text(headers, PROBLEM))
+                    .map(json -> LenientJson.read(json, Problem.class))
+                    .filter(problem -> problem.toString().equals(message))
+                    .orElse(plain);
+        } catch (UncheckedIOException e) {
+            return plain; // Any writer of a topic can set the header.
+        }
     }
 
     private static String shorten(String text) {

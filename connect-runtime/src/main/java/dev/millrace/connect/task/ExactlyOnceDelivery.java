@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.task.TransactionRequests.Request;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -262,11 +263,12 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
             flush();
             producer.commitTransaction();
         } catch (ProducerFencedException | InvalidProducerEpochException e) {
-            throw new ConnectException(
-                    "Task " + settings.id()
-                            + " could not end its transaction: another instance of it has started, or the"
-                            + " transaction took longer than producer.override.transaction.timeout.ms allows",
-                    e);
+            throw Code.OTHER
+                    .of(
+                            "Task {} could not end its transaction: another instance of it has started, or the transaction took"
+                                    + " longer than {producer.override.transaction.timeout.ms} allows",
+                            settings.id())
+                    .toException(e);
         } catch (KafkaException e) {
             throwIfRefused();
             throw new ConnectException("Transaction of task " + settings.id() + " failed: " + e.getMessage(), e);

@@ -3,7 +3,10 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
-import java.util.Locale;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
 
     private static final int CAUSES_MAX = 32;
+    private static final String TEXT_FORMAT = "org.apache.kafka.connect.storage.StringConverter for plain text";
 
     /** The start of a message that an exception has taken from its cause. */
     private static final Pattern CLASS_NAME = Pattern.compile("^(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error): ");
@@ -63,6 +67,15 @@ public final class Failures {
         return error instanceof KafkaException || reason.contains(type) ? reason : reason + " (" + type + ")";
     }
 
+    /** Returns the {@link #reason} as a value. */
+    public static Problem problem(Throwable error) {
+        return Problem.from(error, reason(error));
+    }
+
+    public static String oneLine(String text) {
+        return text.replaceAll("\\s*\\R\\s*", " ").strip();
+    }
+
     private static String message(Throwable error) {
         String message = error.getMessage();
         if (message == null || message.isBlank()) {
@@ -73,47 +86,63 @@ public final class Failures {
     }
 
     /** Describes a record that a converter, a transformation or a connector has refused. */
-    static String of(FailedRecord failed) {
-        String record = "record " + origin(failed);
+    static Problem of(FailedRecord failed) {
         String plugin = failed.executing().getSimpleName();
-        String reason = reason(failed.error());
+        Problem reason = problem(failed.error());
         return switch (failed.stage()) {
             case KEY_CONVERTER -> ofConverter(failed, "key", "key", reason);
             case VALUE_CONVERTER -> ofConverter(failed, "value", "value", reason);
             case HEADER_CONVERTER -> ofConverter(failed, "header", "headers", reason);
-            case TRANSFORMATION -> "the transform " + plugin + " refuses the " + record + ": " + reason;
-            case TASK_POLL, TASK_PUT, KAFKA_PRODUCE, KAFKA_CONSUME -> "the " + record + " is refused: " + reason;
+            case TRANSFORMATION -> {
+                Term transform = Term.of(Term.Kind.TRANSFORM, "the transform " + plugin, plugin);
+                yield Code.BAD_ROW.of("{} refuses the {}: {}", transform, row(failed), reason);
+            }
+            case TASK_POLL, TASK_PUT, KAFKA_PRODUCE, KAFKA_CONSUME ->
+                Code.BAD_ROW.of("the {} is refused: {}", row(failed), reason);
         };
     }
 
-    private static String ofConverter(FailedRecord failed, String converter, String part, String reason) {
-        String setting = converter + ".converter";
-        String start = setting + " (" + failed.executing().getSimpleName() + ") cannot ";
-        String end = " the " + part + " of the record " + origin(failed) + ": set " + setting;
+    private static Problem ofConverter(FailedRecord failed, String converter, String part, Problem reason) {
+        Term setting = Term.setting(converter + ".converter");
+        Text start = Text.of(setting, " (" + failed.executing().getSimpleName() + ") cannot");
+        Text end = Text.format("the {} of the {}: set {}", part, row(failed), setting);
         return failed.consumed() == null
-                ? start + "write" + end + " to a format that holds it. Cause: " + reason
-                : start + "read" + end + " to the format in the topic, such as"
-                        + " org.apache.kafka.connect.storage.StringConverter for plain text. Cause: " + reason;
+                ? Code.BAD_ROW.of("{} write {} to a format that holds it. Cause: {}", start, end, reason)
+                : Code.BAD_ROW.of(
+                        "{} read {} to the format in the topic, such as {}. Cause: {}",
+                        start,
+                        end,
+                        TEXT_FORMAT,
+                        reason);
     }
 
-    private static String origin(FailedRecord failed) {
+    private static Object row(FailedRecord failed) {
         var consumed = failed.consumed();
         if (consumed != null) {
-            return "at " + consumed.topic() + "-" + consumed.partition() + " offset " + consumed.offset();
+            return Term.row(consumed.topic(), consumed.partition(), consumed.offset())
+                    .as("record at " + consumed.topic() + "-" + consumed.partition() + " offset " + consumed.offset());
         }
         SourceRecord source = failed.source();
-        return source == null ? "in progress" : origin(source);
+        return source == null ? "record in progress" : row(source);
     }
 
     /** Returns the place of a record in its source. An offset may word it, in place of the entries that a map prints. */
-    private static String origin(SourceRecord record) {
+    private static Term row(SourceRecord record) {
         String offset =
                 isEmpty(record.sourceOffset()) ? "" : record.sourceOffset().toString();
         if (!offset.isEmpty() && !offset.startsWith("{")) {
-            return "from " + offset;
+            return new Term(
+                    Term.Kind.ROW, "record from " + offset, String.valueOf(record.topic()), "row at " + offset, null);
         }
-        return "from " + (isEmpty(record.sourcePartition()) ? "the source" : record.sourcePartition())
+        String text = "record from " + (isEmpty(record.sourcePartition()) ? "the source" : record.sourcePartition())
                 + (offset.isEmpty() ? "" : " at " + offset) + key(record);
+        String place = Stream.of("table", "shard")
+                .filter(unit -> !isEmpty(record.sourcePartition())
+                        && record.sourcePartition().containsKey(unit))
+                .map(unit -> "row of " + unit + " " + record.sourcePartition().get(unit) + key(record))
+                .findFirst()
+                .orElse(null);
+        return new Term(Term.Kind.ROW, text, String.valueOf(record.topic()), place, null);
     }
 
     /** Some offsets don't tell one record from another. */
@@ -132,8 +161,9 @@ public final class Failures {
      */
     static ConnectException ofSend(String topic, SourceRecord record, int bytes, Exception error) {
         boolean tooLarge = error instanceof RecordTooLargeException || error instanceof RecordBatchTooLargeException;
-        String reason = tooLarge ? tooLarge(record, bytes, error) : String.valueOf(error.getMessage());
-        return ofWrite(topic, reason, error);
+        return tooLarge
+                ? tooLarge(topic, record, bytes, error).toException(error)
+                : ofWrite(topic, error.getMessage(), error);
     }
 
     /** Returns the error for a failed write. */
@@ -145,21 +175,26 @@ public final class Failures {
                 : failure;
     }
 
-    private static String tooLarge(SourceRecord record, int bytes, Exception error) {
+    private static Problem tooLarge(String topic, SourceRecord record, int bytes, Exception error) {
         String message = String.valueOf(error.getMessage());
         Matcher producer = PRODUCER_LIMIT.matcher(message);
-        String limit = "the topic's max.message.bytes: raise that";
+        Term ofTopic = Term.of(Term.Kind.SIZE_LIMIT, "the topic's max.message.bytes", topic);
+        Text limit = Text.format("{}: raise that", ofTopic);
         if (producer.find()) {
-            limit = "the producer's " + producer.group(2) + " of " + producer.group(1) + ": raise producer.override."
-                    + producer.group(2) + " and the topic's max.message.bytes";
+            String name = producer.group(2);
+            limit = Text.format(
+                    "the producer's {} of {}: raise {producer.override.{}} and {}",
+                    name,
+                    producer.group(1),
+                    name,
+                    ofTopic);
         } else if (message.contains("buffer.memory")) {
-            limit = "the producer's buffer.memory: raise producer.override.buffer.memory";
+            limit = Text.format("the producer's buffer.memory: raise {producer.override.buffer.memory}");
         }
-        return String.format(
-                Locale.ROOT,
-                "the record %s has %d bytes, more than %s, or set such records aside with errors.tolerance=all and"
-                        + " errors.deadletterqueue.topic.name",
-                origin(record),
+        return Code.ROW_TOO_LARGE.of(
+                "Cannot write to topic {}: the {} has {} bytes, more than {}, or set such records aside with {tolerance}",
+                topic,
+                row(record),
                 bytes,
                 limit);
     }

@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.mirror.Conversion;
 import dev.millrace.connect.mirror.Round;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -93,9 +94,10 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
             }
             var record = transformed == null ? null : converters.toBroker(transformed, settings.errors());
             if (record != null && TransactionRecords.bytes(record) > requestBytesMax - OVERHEAD_BYTES) {
-                throw new ConnectException(
-                        "A row of " + record.topic() + " has " + TransactionRecords.bytes(record)
-                                + " bytes; shorten it, or raise producer.override.max.request.size and the topic's max.message.bytes");
+                throw Code.ROW_TOO_LARGE.error(
+                        "A row of {} has {} bytes; shorten it, or raise {producer.override.max.request.size} and the topic's max.message.bytes",
+                        record.topic(),
+                        TransactionRecords.bytes(record));
             }
             failedTopic = null;
             return record;
@@ -138,10 +140,11 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
     }
 
     private ConnectException refusal(RecordSkippedException cause) {
-        return new ConnectException(
-                "A mirror can't set a row aside; correct it: "
-                        + settings.counters().lastRecordError(),
-                cause);
+        return Code.BAD_ROW
+                .of(
+                        "A mirror can't set a row aside; correct it: {}",
+                        settings.counters().lastRecordError())
+                .toException(cause);
     }
 
     @Override

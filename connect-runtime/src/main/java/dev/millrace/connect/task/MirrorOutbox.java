@@ -156,7 +156,7 @@ public final class MirrorOutbox implements MirrorOutput {
                 delivery.hold();
             }
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
-            counters.waitAfter(Failures.reason(e));
+            counters.waitAfter(Failures.problem(e));
         }
         counters.uncommitted(delivery.uncommitted());
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -70,8 +71,8 @@ final class SinkInstance {
 
     /** Counts a failed write, and returns the error that fails the task. */
     ConnectException failure(Exception error) {
-        String reason = Failures.reason(error);
+        Problem reason = Failures.problem(error);
         settings.counters().fail(reason);
-        return new ConnectException(reason, error);
+        return new ConnectException(reason.toString(), error);
     }
 }

@@ -2,12 +2,15 @@ package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.PluginMetrics;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -22,13 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class SourceInstance {
 
     private final Metrics registry;
-    private final PluginMetrics metrics;
+
+    /** Names are taken at the start, since the metrics of a failed task are closed. */
+    private final Map<String, MetricName> names = new HashMap<>();
+
     private volatile @Nullable SourceTask task;
 
     /** @param metrics the task's part of the registry */
     public SourceInstance(Metrics registry, PluginMetrics metrics) {
         this.registry = registry;
-        this.metrics = metrics;
+        for (String name : List.of("caught-up", "records-remaining", "topics")) {
+            names.put(name, metrics.metricName(name, "", new LinkedHashMap<>()));
+        }
     }
 
     /** @param mirrorCluster null unless the worker compares the task's rows */
@@ -85,10 +93,9 @@ public final class SourceInstance {
         return task instanceof TableSourceTask tables ? tables.topicsToCreate() : List.of();
     }
 
-    /** The metrics of a stopped task may be closed. */
     private <T> Optional<T> metric(String name, Class<T> type) {
         return Optional.ofNullable(task)
-                .map(started -> registry.metric(metrics.metricName(name, "", new LinkedHashMap<>())))
+                .map(started -> registry.metric(names.get(name)))
                 .map(Metric::metricValue)
                 .filter(type::isInstance)
                 .map(type::cast);

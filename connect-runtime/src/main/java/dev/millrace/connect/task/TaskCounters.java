@@ -1,6 +1,8 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +39,7 @@ public final class TaskCounters {
     private volatile @Nullable Supplier<Optional<Boolean>> sourcesWord;
     private volatile Supplier<List<String>> declaredTopics = List::of;
     private volatile LongSupplier remaining = () -> -1;
-    private volatile @Nullable String lastError;
+    private volatile @Nullable Problem lastError;
 
     /** Creates the counters of a task that shares its ledger with no other. */
     public TaskCounters() {
@@ -94,7 +96,7 @@ public final class TaskCounters {
         skipped.addAndGet(records);
     }
 
-    void fail(String error) {
+    void fail(Problem error) {
         failed.incrementAndGet();
         lastError = error;
     }
@@ -104,9 +106,9 @@ public final class TaskCounters {
     }
 
     /** Notes why the task waits, without counting a failed record. */
-    void waitAfter(String error) {
+    void waitAfter(Problem error) {
         retry();
-        vitals.onSetback(error);
+        vitals.onSetback(error.orCode(Code.UNREACHABLE));
     }
 
     void deadLetters(int records) {
@@ -235,13 +237,13 @@ public final class TaskCounters {
     }
 
     /** The error of the last skipped record or of the last call that is tried again, or null. */
-    public @Nullable String lastError() {
-        String setback = vitals.setback();
+    public @Nullable Problem lastError() {
+        Problem setback = vitals.setback();
         return setback == null ? lastError : setback;
     }
 
     /** The error of the last failed record, or null. */
-    public @Nullable String lastRecordError() {
+    public @Nullable Problem lastRecordError() {
         return lastError;
     }
 }

@@ -1,10 +1,12 @@
 package dev.millrace.connect.task;
 
-import java.util.ArrayList;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,28 +29,29 @@ public final class Warnings {
     /** A shorter message of an error may be part of any text. */
     private static final int MESSAGE_LENGTH_MIN = 10;
 
-    /** @param ofOutage whether it was logged with the exception of an unavailable service */
-    private record Origin(String logger, boolean ofOutage) {}
+    /** @param ofOutage whether its code or its exception is that of an unavailable service */
+    private record Entry(Problem problem, String logger, boolean ofOutage) {}
 
-    private final Map<String, Origin> originsByText = new LinkedHashMap<>();
+    private final Map<String, Entry> byText = new LinkedHashMap<>();
     private boolean incomplete;
 
     /** Adds a warning, whose text has no secrets. */
-    public void add(String logger, String text, @Nullable Throwable thrown) {
+    public void add(String logger, Problem warning, @Nullable Throwable thrown) {
         int lengthMax = logger.startsWith("dev.millrace.connector.") ? OWN_LENGTH_MAX : LENGTH_MAX;
-        String kept = text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text;
-        add(kept, new Origin(logger, thrown != null && Outages.explain(thrown)));
+        Problem kept = warning.edit(text -> text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text);
+        boolean ofOutage = warning.code().isTransient() || (thrown != null && Outages.explain(thrown));
+        add(kept.toString(), new Entry(kept.asWarning(), logger, ofOutage));
     }
 
-    private synchronized void add(String text, Origin origin) {
-        if (originsByText.containsKey(text)) {
+    private synchronized void add(String text, Entry entry) {
+        if (byText.containsKey(text)) {
             return;
         }
-        long ofLogger = originsByText.values().stream()
-                .filter(other -> other.logger().equals(origin.logger()))
+        long ofLogger = byText.values().stream()
+                .filter(other -> other.logger().equals(entry.logger()))
                 .count();
-        if (originsByText.size() < COUNT_MAX && ofLogger < COUNT_PER_LOGGER_MAX) {
-            originsByText.put(text, origin);
+        if (byText.size() < COUNT_MAX && ofLogger < COUNT_PER_LOGGER_MAX) {
+            byText.put(text, entry);
         } else {
             incomplete = true;
         }
@@ -56,17 +59,17 @@ public final class Warnings {
 
     /** Adds some warnings of another run. */
     public void addAll(Warnings other, Predicate<String> wanted) {
-        Map<String, Origin> added = other.copy();
+        Map<String, Entry> added = other.copy();
         added.keySet().removeIf(wanted.negate());
         added.forEach(this::add);
     }
 
-    private synchronized Map<String, Origin> copy() {
-        return new LinkedHashMap<>(originsByText);
+    private synchronized Map<String, Entry> copy() {
+        return new LinkedHashMap<>(byText);
     }
 
     /**
-     * Removes the warnings about an outage that has ended: those with its kind of exception, and those that quote one of its errors.
+     * Removes the warnings about an outage that has ended: those of its kind, and the lines of a log that quote one of its errors.
      *
      * @param causes in the words of {@link Failures#reason}
      */
@@ -77,19 +80,25 @@ public final class Warnings {
                         cause, cause.substring(cause.lastIndexOf(": ") + 1).strip()))
                 .filter(message -> message.length() >= MESSAGE_LENGTH_MIN)
                 .toList();
-        boolean removed = originsByText
-                .entrySet()
-                .removeIf(warning ->
-                        warning.getValue().ofOutage() || messages.stream().anyMatch(warning.getKey()::contains));
-        incomplete &= !removed;
+        remove(warning -> warning.ofOutage()
+                || (warning.problem().code() == Code.OTHER
+                        && messages.stream().anyMatch(warning.problem().toString()::contains)));
+    }
+
+    /** Removes the warnings with the code and the subject of this one. */
+    public void withdraw(Problem ended) {
+        remove(warning -> warning.problem().code() == ended.code()
+                && Objects.equals(warning.problem().subject(), ended.subject()));
+    }
+
+    private synchronized void remove(Predicate<Entry> hasEnded) {
+        incomplete &= !byText.values().removeIf(hasEnded);
     }
 
     /** Returns the warnings, oldest first. A last line says so if some are left out. */
-    public synchronized List<String> lines() {
-        List<String> lines = new ArrayList<>(originsByText.keySet());
-        if (incomplete) {
-            lines.add(MORE);
-        }
-        return List.copyOf(lines);
+    public synchronized List<Problem> all() {
+        Stream<Problem> more =
+                incomplete ? Stream.of(Problem.of(Code.OTHER, MORE).asWarning()) : Stream.empty();
+        return Stream.concat(byText.values().stream().map(Entry::problem), more).toList();
     }
 }

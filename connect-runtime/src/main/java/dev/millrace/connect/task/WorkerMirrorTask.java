@@ -149,7 +149,7 @@ public final class WorkerMirrorTask implements WorkerTask {
         } else if (hasFollowed && counters.ledger().compared() == 0) {
             nextMs = nowMs + LOG_RETRY_MS; // The database keeps its log meanwhile.
         }
-        counters.waitAfter(Failures.reason(e));
+        counters.waitAfter(Failures.problem(e));
         LOG.info("The source will be read again: task={} error={}", settings.id(), e.toString());
         end(nextMs);
         if (badTopic != null) {

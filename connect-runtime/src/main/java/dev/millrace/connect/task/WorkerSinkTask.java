@@ -298,7 +298,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             retried = e;
             waitMs = context.takeTimeout(REDELIVERY_MS);
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
-            settings.counters().waitAfter(Failures.reason(e));
+            settings.counters().waitAfter(Failures.problem(e));
             redeliverIn(waitMs);
             return;
         }
@@ -362,7 +362,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             Failures.throwIfOutOfMemory(e);
             retried = e;
             LOG.warn("Flush will be tried again: task={} error={}", settings.id(), e.toString());
-            settings.counters().waitAfter(Failures.reason(e));
+            settings.counters().waitAfter(Failures.problem(e));
         } catch (RuntimeException e) {
             if (!search.start(e)) {
                 throw instance.failure(e);
@@ -424,7 +424,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (RuntimeException e) {
             Failures.throwIfOutOfMemory(e);
             if (!search.start(e)) {
-                settings.counters().waitAfter(Failures.reason(e));
+                settings.counters().waitAfter(Failures.problem(e));
                 LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
                 offsets.safe().forEach(this::seek);
             }

@@ -133,7 +133,7 @@ public final class WorkerSourceTask implements WorkerTask {
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             pollFailed = true;
-            settings.counters().waitAfter(Failures.reason(e));
+            settings.counters().waitAfter(Failures.problem(e));
             LOG.warn("Poll will be tried again: task={} error={}", settings.id(), e.toString());
             return null;
         } catch (InterruptedException e) {
@@ -167,7 +167,7 @@ public final class WorkerSourceTask implements WorkerTask {
                 unsent = record;
                 return false;
             } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
-                settings.counters().waitAfter(Failures.reason(e));
+                settings.counters().waitAfter(Failures.problem(e));
                 LOG.warn("Sending will be tried again: task={} error={}", settings.id(), e.toString());
                 unsent = record;
                 return false;

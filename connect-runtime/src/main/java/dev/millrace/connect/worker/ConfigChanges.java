@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.TargetState;
@@ -45,7 +45,7 @@ record ConfigChanges(ConnectWorker connect) {
         return put(name, patched).connector();
     }
 
-    void delete(String name, Consumer<Problem> warnings) {
+    void delete(String name, Consumer<Diagnostic> warnings) {
         try (var mirrors = new MirrorRelease(connect, warnings)) {
             mirrors.before(name, null);
             connect.execute(new PlanCommand.RemoveConnector(name));

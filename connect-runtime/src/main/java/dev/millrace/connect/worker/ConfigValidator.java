@@ -18,6 +18,7 @@ import dev.millrace.connect.worker.definition.SettingAnswers;
 import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
 import dev.millrace.connect.worker.job.JobValidation;
+import dev.millrace.rows.contract.problem.RefusedConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -242,7 +243,8 @@ final class ConfigValidator {
                 List.copyOf(groups),
                 settings,
                 warnings,
-                mistakes);
+                mistakes,
+                judged instanceof RefusedConfig refused ? refused.problem().hide(secrets::hide) : null);
     }
 
     /** Kafka's and Millrace's transformations read only the settings that they define. Others, such as Debezium's, read more. */

@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanCommand;
@@ -311,7 +311,7 @@ public final class ConnectWorker implements AutoCloseable {
     }
 
     /** Deletes a connector, and warns of what a mirror leaves in its database. */
-    public void delete(String name, Consumer<Problem> warnings) {
+    public void delete(String name, Consumer<Diagnostic> warnings) {
         configs().delete(name, warnings);
     }
 

@@ -1,11 +1,14 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +40,7 @@ public final class ConnectorCheck {
          * @param configs the valid ones, by the connector's name
          * @param topics returns the topics that a source describes, by its name
          */
-        List<Problem> of(Map<String, Map<String, String>> configs, Function<String, List<String>> topics);
+        List<Diagnostic> of(Map<String, Map<String, String>> configs, Function<String, List<String>> topics);
     }
 
     private ConnectorCheck() {}
@@ -49,13 +52,13 @@ public final class ConnectorCheck {
      * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
      */
-    public static List<Problem> beforeRun(
+    public static List<Diagnostic> beforeRun(
             WorkerConfig worker,
             Plugins plugins,
             Map<String, Map<String, String>> connectors,
             Review review,
             Function<String, OffsetStorageReader> offsets) {
-        List<Problem> found = new ArrayList<>();
+        List<Diagnostic> found = new ArrayList<>();
         withValidator(
                 worker,
                 plugins,
@@ -70,14 +73,14 @@ public final class ConnectorCheck {
      *
      * @param deep whether to run the own checks of a connector's plugin, which may open files and connections
      */
-    public static List<Problem> lint(
+    public static List<Diagnostic> lint(
             WorkerConfig worker,
             Plugins plugins,
             Map<String, Map<String, String>> connectors,
             Predicate<String> deep,
             Review review,
             Function<String, OffsetStorageReader> offsets) {
-        List<Problem> found = new ArrayList<>();
+        List<Diagnostic> found = new ArrayList<>();
         withValidator(
                 worker, plugins, validator -> found.addAll(problems(connectors, validator, deep, review, offsets)));
         found.removeIf(problem -> problem.blocks()
@@ -91,19 +94,19 @@ public final class ConnectorCheck {
         return REFERENCE.matcher(value).find();
     }
 
-    private static List<Problem> problems(
+    private static List<Diagnostic> problems(
             Map<String, Map<String, String>> connectors,
             ConfigValidator validator,
             Predicate<String> deep,
             Review review,
             Function<String, OffsetStorageReader> offsets) {
-        List<Problem> found = new ArrayList<>();
+        List<Diagnostic> found = new ArrayList<>();
         Map<String, Map<String, String>> valid = new LinkedHashMap<>();
         connectors.forEach((name, config) -> {
-            List<Problem> own = problems(
+            List<Diagnostic> own = problems(
                     name, () -> deep.test(name) ? validator.validate(config) : validator.validateDefinitions(config));
             found.addAll(own);
-            if (own.stream().noneMatch(Problem::blocks)) {
+            if (own.stream().noneMatch(Diagnostic::blocks)) {
                 valid.put(name, config);
             }
         });
@@ -145,36 +148,40 @@ public final class ConnectorCheck {
     }
 
     /** Runs a validation, and returns each of its messages once. */
-    public static List<Problem> problems(String connector, Supplier<ConfigValidation> validate) {
+    public static List<Diagnostic> problems(String connector, Supplier<ConfigValidation> validate) {
         try {
             ConfigValidation validation = validate.get();
-            Map<String, Problem> problems = new LinkedHashMap<>();
+            Map<String, Diagnostic> problems = new LinkedHashMap<>();
             validation
                     .warnings()
                     .forEach((setting, message) -> problems.put(
                             message,
-                            new Problem(
+                            new Diagnostic(
                                     connector,
                                     setting,
                                     validation.mistakes().contains(setting)
-                                            ? Problem.Severity.UNKNOWN_SETTING
-                                            : Problem.Severity.WARNING,
-                                    message)));
+                                            ? Diagnostic.Severity.UNKNOWN_SETTING
+                                            : Diagnostic.Severity.WARNING,
+                                    Problem.of(Code.UNKNOWN_SETTING, message).about(Term.setting(setting)))));
             for (ConfigValidation.Setting setting : validation.configs()) {
                 List<String> errors = setting.value().errors();
                 for (String message : errors) {
                     // ConfigDef validates null in place of a value that is missing or can't be parsed.
                     if (message.equals(errors.get(0)) || !message.startsWith("Invalid value null ")) {
+                        String name = setting.value().name();
+                        Problem known = validation.problem();
+                        Problem problem = known != null && known.toString().equals(message)
+                                ? known
+                                : Problem.of(Code.INVALID_SETTING, message).about(Term.setting(name));
                         problems.putIfAbsent(
-                                message,
-                                Problem.error(connector, setting.value().name(), message));
+                                message, new Diagnostic(connector, name, Diagnostic.Severity.ERROR, problem));
                     }
                 }
             }
             return List.copyOf(problems.values());
         } catch (ConnectException e) { // The plugin is refused, or can't be created.
             return List.of(
-                    Problem.error(connector, ConnectorDefinition.CONNECTOR_CLASS, String.valueOf(e.getMessage())));
+                    Diagnostic.error(connector, ConnectorDefinition.CONNECTOR_CLASS, String.valueOf(e.getMessage())));
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.millrace.connect.worker;
 
 import static dev.millrace.connect.worker.TableCheck.reason;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plugin.Plugin;
@@ -36,12 +36,12 @@ public final class MirrorRelease implements AutoCloseable {
     private static final Pattern SERVERS = Pattern.compile("[^/]*//([^/]*)(.*)");
 
     private final ConnectWorker worker;
-    private final Consumer<Problem> warnings;
+    private final Consumer<Diagnostic> warnings;
     private final List<ConnectorPlan> leaving = new ArrayList<>();
     private final List<ConnectorPlan> stopped = new ArrayList<>();
 
     /** @param warnings gets the failures, which are logged too, and don't fail the write */
-    public MirrorRelease(ConnectWorker worker, Consumer<Problem> warnings) {
+    public MirrorRelease(ConnectWorker worker, Consumer<Diagnostic> warnings) {
         this.worker = worker;
         this.warnings = warnings;
     }
@@ -75,7 +75,8 @@ public final class MirrorRelease implements AutoCloseable {
         stopped.forEach(former -> worker.setTargetState(former.name(), former.target()));
     }
 
-    static void tryRelease(ConnectWorker worker, String name, Map<String, String> config, Consumer<Problem> warnings) {
+    static void tryRelease(
+            ConnectWorker worker, String name, Map<String, String> config, Consumer<Diagnostic> warnings) {
         release(
                         worker,
                         name,
@@ -84,7 +85,7 @@ public final class MirrorRelease implements AutoCloseable {
                 .map(worker.worker().secrets()::hide)
                 .ifPresent(line -> {
                     LOG.warn("A mirror's source is not released: connector={} error={}", name, line);
-                    warnings.accept(Problem.warning(name, line));
+                    warnings.accept(Diagnostic.warning(name, line));
                 });
     }
 

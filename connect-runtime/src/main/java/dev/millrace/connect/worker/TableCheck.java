@@ -1,6 +1,6 @@
 package dev.millrace.connect.worker;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -102,8 +102,8 @@ public final class TableCheck {
      * @param configs valid ones, by the connector's name
      * @param isNew selects the connectors that don't run yet with their config; a source and a reader that both do are not compared
      */
-    public List<Problem> problems(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
-        List<Problem> problems = new ArrayList<>();
+    public List<Diagnostic> problems(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+        List<Diagnostic> problems = new ArrayList<>();
         configs.forEach((reader, config) -> {
             try {
                 if (!is(TableConsumer.class, config)) {
@@ -118,7 +118,7 @@ public final class TableCheck {
                 problems.addAll(check(reader, config, tables, false));
                 problems.addAll(check(reader, config, tables, true));
             } catch (RuntimeException e) { // Plugins may throw anything, and the rows may still fit.
-                problems.add(Problem.warning(
+                problems.add(Diagnostic.warning(
                         reader, "its tables are not checked before the start: " + secrets.hide(reason(e))));
             }
         });
@@ -176,7 +176,7 @@ public final class TableCheck {
     }
 
     /** A table that may have no rows gets only warnings. */
-    private List<Problem> check(String reader, Map<String, String> config, List<Table> all, boolean mayBeEmpty) {
+    private List<Diagnostic> check(String reader, Map<String, String> config, List<Table> all, boolean mayBeEmpty) {
         List<Table> tables =
                 all.stream().filter(table -> table.mayBeEmpty() == mayBeEmpty).toList();
         if (tables.isEmpty()) {
@@ -185,9 +185,7 @@ public final class TableCheck {
         return ask(TableConsumer.class, "check", config, (consumer, settings) -> consumer.check(settings, tables))
                 .stream()
                 .distinct()
-                .map(found -> mayBeEmpty || found.isWarning()
-                        ? Problem.warning(reader, secrets.hide(found.toString()))
-                        : Problem.error(reader, "", secrets.hide(found.toString())))
+                .map(found -> Diagnostic.of(reader, (mayBeEmpty ? found.asWarning() : found).hide(secrets::hide)))
                 .toList();
     }
 

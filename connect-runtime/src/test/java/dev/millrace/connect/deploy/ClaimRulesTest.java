@@ -37,7 +37,7 @@ class ClaimRulesTest {
 
         assertThat(apply("bank", "bank-in", wanted).problems())
                 .singleElement()
-                .extracting(Problem::message)
+                .extracting(Diagnostic::message)
                 .asString()
                 .contains("pipeline bank and pipeline shop", named, "millrace delete shop-in");
         assertThat(cluster.connectors).containsOnlyKeys("shop-in");
@@ -109,7 +109,7 @@ class ClaimRulesTest {
         void is_refused_to_another_pipeline(String claim) {
             assertThat(apply("bank", "bank-in", claim).problems())
                     .singleElement()
-                    .extracting(Problem::message)
+                    .extracting(Diagnostic::message)
                     .asString()
                     .contains("topic db.orders still has the records of pipeline shop", "--take-over");
             assertThat(cluster.connectors).isEmpty();

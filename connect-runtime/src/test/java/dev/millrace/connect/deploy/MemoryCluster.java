@@ -39,12 +39,12 @@ final class MemoryCluster implements ConnectCluster, StepwiseCluster {
     }
 
     @Override
-    public List<Problem> validate(String name, Map<String, String> config) {
-        return config.containsKey("invalid") ? List.of(Problem.error(name, "invalid", "is invalid")) : List.of();
+    public List<Diagnostic> validate(String name, Map<String, String> config) {
+        return config.containsKey("invalid") ? List.of(Diagnostic.error(name, "invalid", "is invalid")) : List.of();
     }
 
     @Override
-    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems) {
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Diagnostic> problems) {
         return topics;
     }
 

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.connect.health.Symptoms.Evidence;
 import dev.millrace.connect.health.Symptoms.Standstill;
 import dev.millrace.connect.health.Trouble.State;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -16,9 +18,12 @@ class HealthStateTest {
 
     private static final long LOOK_MS = 500;
     private static final long HOUR_MS = 3_600_000;
-    private static final Symptoms FAILURE = new Symptoms("no table", false, null, null, null, Evidence.PASSED);
-    private static final Symptoms SETBACK = new Symptoms(null, false, null, "refused", null, Evidence.NONE);
-    private static final Symptoms OUTAGE = new Symptoms(null, false, "down", null, null, Evidence.PASSED);
+    private static final Symptoms FAILURE =
+            new Symptoms(Problem.of(Code.OTHER, "no table"), false, null, null, null, Evidence.PASSED);
+    private static final Symptoms SETBACK =
+            new Symptoms(null, false, null, Problem.of(Code.OTHER, "refused"), null, Evidence.NONE);
+    private static final Symptoms OUTAGE =
+            new Symptoms(null, false, Problem.of(Code.OTHER, "down"), null, null, Evidence.PASSED);
 
     private HealthState health = new HealthState(null);
     private long nowMs;
@@ -119,7 +124,7 @@ class HealthStateTest {
         void has_no_trouble_in_a_pause() {
             after(SETTLE_MS, SETBACK);
 
-            assertThat(after(0, new Symptoms(null, true, "down", "refused", null, Evidence.NONE)))
+            assertThat(after(0, new Symptoms(null, true, OUTAGE.outage(), SETBACK.setback(), null, Evidence.NONE)))
                     .isNull();
         }
     }

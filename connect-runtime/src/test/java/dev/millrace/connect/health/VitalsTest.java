@@ -45,7 +45,7 @@ class VitalsTest {
                 metrics.metricName("long-work", "", new LinkedHashMap<>()), (Gauge<Integer>) (config, nowMs) -> 1);
 
         assertThat(vitals.doesLongWork()).isTrue();
-        assertThat(vitals.outage()).isEqualTo("down");
+        assertThat(vitals.outage()).hasToString("down");
         assertThat(vitals.standstill(1_000).sinceMs()).isEqualTo(700);
 
         metrics.removeMetric(outage);
@@ -57,7 +57,7 @@ class VitalsTest {
         var contact = new Contact();
         vitals.observe((Contact.Owner) () -> contact);
         contact.onRetry(this, "down");
-        assertThat(vitals.outage()).isEqualTo("down");
+        assertThat(vitals.outage()).hasToString("down");
 
         vitals.observe(null);
 

@@ -27,7 +27,7 @@ class NullDefaultsTest {
 
     @BeforeEach
     void collectWarnings() {
-        WarningCapture.begin((logger, line, thrown) -> warnings.add(line));
+        WarningCapture.begin((logger, line, thrown) -> warnings.add(line.toString()));
     }
 
     @AfterEach

@@ -235,7 +235,7 @@ class BadRecordSearchTest {
         consumeUpTo(10);
         outage = new ConnectException("no luck");
         consumeUpTo(200);
-        assertThat(counters.lastError()).contains("waits for its target");
+        assertThat(counters.lastError()).asString().contains("waits for its target");
         outage = null;
         consumeUpTo(200);
 

@@ -81,7 +81,7 @@ class ErrorHandlerTest {
 
         assertThat(convert(handler(Map.of("errors.tolerance", "all")))).isEqualTo("X");
         assertThat(clock.pauses).hasSize(8).startsWith(300L, 600L).endsWith(5_000L);
-        assertThat(counters.vitals().takeSetback()).startsWith("the registry is unavailable");
+        assertThat(counters.vitals().takeSetback()).asString().startsWith("the registry is unavailable");
         assertThat(counters.lastError()).isNull();
         assertThat(counters.failed()).isZero();
     }
@@ -215,7 +215,7 @@ class ErrorHandlerTest {
                 .isInstanceOf(RecordSkippedException.class);
         assertThat(reported).hasSize(1);
         assertThat(counters.failed()).isEqualTo(1);
-        assertThat(counters.lastError()).contains("odd");
+        assertThat(counters.lastError()).asString().contains("odd");
     }
 
     @Test

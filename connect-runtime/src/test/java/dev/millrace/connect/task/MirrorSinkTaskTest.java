@@ -201,7 +201,7 @@ class MirrorSinkTaskTest {
         commit("1=a");
         commit("1=bad 2=a", "3=a 4=bad", "1=bad", "1=b");
         assertThat(batches).containsExactly("1=a");
-        assertThat(counters.lastError()).isEqualTo("waits");
+        assertThat(counters.lastError()).asString().isEqualTo("waits");
 
         commit("4", "6=a 8=a");
 

@@ -43,7 +43,7 @@ class SinkOffsetResetTest {
         consumer.assign(Set.of(IN));
         consumer.updateBeginningOffsets(Map.of(IN, 5L));
         consumer.updateEndOffsets(Map.of(IN, 10L));
-        WarningCapture.begin((logger, line, thrown) -> warnings.add(line));
+        WarningCapture.begin((logger, line, thrown) -> warnings.add(line.toString()));
     }
 
     @AfterEach

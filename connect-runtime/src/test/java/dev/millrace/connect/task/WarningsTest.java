@@ -2,6 +2,9 @@ package dev.millrace.connect.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,37 +16,66 @@ class WarningsTest {
 
     @Test
     void keeps_each_text_once() {
-        warnings.add("a", "first", null);
-        warnings.add("b", "second", null);
-        warnings.add("a", "first", null);
+        add("a", "first", null);
+        add("b", "second", null);
+        add("a", "first", null);
 
-        assertThat(warnings.lines()).containsExactly("first", "second");
+        assertThat(lines()).containsExactly("first", "second");
     }
 
     @Test
     void leaves_room_beside_a_logger_that_warns_of_each_record() {
-        IntStream.range(0, 1_000).forEach(row -> warnings.add("noisy", "row " + row, null));
-        warnings.add("quiet", "check the zone", null);
+        IntStream.range(0, 1_000).forEach(row -> add("noisy", "row " + row, null));
+        add("quiet", "check the zone", null);
 
-        assertThat(warnings.lines()).hasSize(10).endsWith("check the zone", Warnings.MORE);
+        assertThat(lines()).hasSize(10).endsWith("check the zone", Warnings.MORE);
     }
 
     @Test
     void an_outage_takes_only_its_own_warnings_with_it() {
-        warnings.add("a", "Will reconnect", new ConnectException());
-        warnings.add("a", "No luck with the query (Connection refused), will retry", null);
-        warnings.add("a", "12 records are lost", null);
-        warnings.add("a", "A value is rounded", new ArithmeticException());
+        add("a", "Will reconnect", new ConnectException());
+        add("a", "No luck with the query (Connection refused), will retry", null);
+        add("a", "12 records are lost", null);
+        add("a", "A value is rounded", new ArithmeticException());
 
         warnings.endOutage(List.of("can't read orders: Connection refused (SQLException)"));
 
-        assertThat(warnings.lines()).containsExactly("12 records are lost", "A value is rounded");
+        assertThat(lines()).containsExactly("12 records are lost", "A value is rounded");
     }
 
     @Test
     void is_bounded_in_number_and_length() {
-        IntStream.range(0, 1_000).forEach(logger -> warnings.add("l" + logger, logger + "x".repeat(10_000), null));
+        IntStream.range(0, 1_000).forEach(logger -> add("l" + logger, logger + "x".repeat(10_000), null));
 
-        assertThat(warnings.lines()).hasSize(21).allMatch(line -> line.length() < 510);
+        assertThat(lines()).hasSize(21).allMatch(line -> line.length() < 510);
+    }
+
+    @Test
+    void an_outage_ends_a_raised_warning_by_its_code_and_not_by_its_words() {
+        warnings.add("a", Code.UNREACHABLE.of("Files given up"), null);
+        warnings.add("a", Code.INCOMPLETE_TARGET.of("Rows are lost: Connection refused"), null);
+
+        warnings.endOutage(List.of("Connection refused"));
+
+        assertThat(lines()).containsExactly("Rows are lost: Connection refused");
+    }
+
+    @Test
+    void withdraws_the_warnings_with_a_code_and_a_subject() {
+        warnings.add("a", Code.MISSING_TABLE.of("{} is gone", Term.table("x")), null);
+        warnings.add("a", Code.MISSING_TABLE.of("{} is gone", Term.table("y")), null);
+        warnings.add("a", Code.MISSING_KEY.of("{} has no key", Term.table("x")), null);
+
+        warnings.withdraw(Problem.of(Code.MISSING_TABLE, Term.table("x")));
+
+        assertThat(lines()).containsExactly("y is gone", "x has no key");
+    }
+
+    private void add(String logger, String line, Throwable thrown) {
+        warnings.add(logger, Problem.of(Code.OTHER, line), thrown);
+    }
+
+    private List<String> lines() {
+        return warnings.all().stream().map(Problem::toString).toList();
     }
 }

@@ -213,7 +213,7 @@ class WorkerSinkTaskTest {
             failing(new RetriableException("the target is down"));
             arrive("1");
             step();
-            assertThat(counters.lastError()).isEqualTo("the target is down");
+            assertThat(counters.lastError()).asString().isEqualTo("the target is down");
 
             stepAfter(1_000);
 

@@ -3,6 +3,8 @@ package dev.millrace.pipeline.code;
 import com.sun.source.util.JavacTask;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.Plural;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +95,7 @@ final class SourceCompiler {
                 return new Compiled(files.classes(), scanner.outputs());
             }
         }
-        List<String> errors = diagnostics.getDiagnostics().stream()
+        List<Text> errors = diagnostics.getDiagnostics().stream()
                 .filter(diagnostic -> diagnostic.getKind() == Diagnostic.Kind.ERROR)
                 .map(error -> line(name, error))
                 .distinct()
@@ -101,18 +103,19 @@ final class SourceCompiler {
         if (errors.isEmpty()) {
             throw new IOException(output.toString().lines().findFirst().orElse("no message"));
         }
-        List<String> lines = new ArrayList<>(errors.subList(0, Math.min(errors.size(), ERRORS_MAX)));
+        List<Object> lines = new ArrayList<>(errors.subList(0, Math.min(errors.size(), ERRORS_MAX)));
         if (errors.size() > ERRORS_MAX) {
             lines.add("and " + Plural.of(errors.size() - ERRORS_MAX, "more error"));
         }
         throw new PipelineException(lines);
     }
 
-    private String line(String name, Diagnostic<? extends JavaFileObject> error) {
-        String place = error.getSource() instanceof CompilerFiles.Input input
-                ? Folders.relative(pipelineFolder, input.path())
-                        + (error.getLineNumber() > 0 ? ":" + error.getLineNumber() : "")
-                : name;
-        return place + ": " + CompilerMessage.of(error);
+    private Text line(String name, Diagnostic<? extends JavaFileObject> error) {
+        Object place = name;
+        if (error.getSource() instanceof CompilerFiles.Input input) {
+            var file = Folders.relative(pipelineFolder, input.path());
+            place = error.getLineNumber() > 0 ? Term.line(file, error.getLineNumber()) : file;
+        }
+        return Text.of(place, ": ", CompilerMessage.of(error));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -138,6 +139,6 @@ final class ConnectorJson {
     }
 
     private PipelineException error(int line, String message) {
-        return new PipelineException(file + ":" + line + ": " + message);
+        return PipelineException.at(Term.line(file, line), message);
     }
 }

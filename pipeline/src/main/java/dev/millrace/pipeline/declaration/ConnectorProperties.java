@@ -2,6 +2,8 @@ package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -23,11 +25,11 @@ final class ConnectorProperties {
         int first = 0;
         while (first < text.size()) {
             int end = endOfEntry(text, first);
-            String where = file + ":" + (first + 1);
+            Term where = Term.line(file, first + 1);
             Properties entry = parse(String.join("\n", text.subList(first, end)), where);
             for (String key : entry.stringPropertyNames()) {
                 if (config.put(key, entry.getProperty(key)) != null) {
-                    throw new PipelineException(where + ": the key '" + key + "' is there twice: remove one");
+                    throw PipelineException.at(where, "the key '" + key + "' is there twice: remove one");
                 }
                 lines.put(key, first + 1);
             }
@@ -47,12 +49,12 @@ final class ConnectorProperties {
         return end;
     }
 
-    private static Properties parse(String entry, String where) {
+    private static Properties parse(String entry, Term where) {
         var properties = new Properties();
         try {
             properties.load(new StringReader(entry));
         } catch (IOException | IllegalArgumentException e) {
-            throw new PipelineException(where + ": a backslash starts an invalid escape: write it twice", e);
+            throw new PipelineException(Text.of(where, ": a backslash starts an invalid escape: write it twice"), e);
         }
         return properties;
     }

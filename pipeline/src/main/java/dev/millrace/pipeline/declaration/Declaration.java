@@ -1,8 +1,10 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the deployment: the {@code name:} in a pipeline file, or the folder's name for the short form; else null
  * @param pipeline null for connector files
  * @param skipped the subfolders and YAML files in a folder of connector files
- * @param errors one line for each connector file that can't be used
+ * @param errors one for each connector file that can't be used
  */
 public record Declaration(
         @Nullable String name,
@@ -24,7 +26,7 @@ public record Declaration(
         List<DeclaredConnector> connectors,
         @Nullable Pipeline pipeline,
         List<Path> skipped,
-        List<String> errors) {
+        List<Problem> errors) {
 
     /** The form of a declaration. */
     public enum Kind {
@@ -37,7 +39,7 @@ public record Declaration(
         return pipeline == null ? Map.of() : pipeline.topics();
     }
 
-    public List<Problem> warnings() {
+    public List<Diagnostic> warnings() {
         return pipeline == null ? List.of() : pipeline.warnings();
     }
 
@@ -93,8 +95,9 @@ public record Declaration(
      */
     public Declaration requireNoErrors() {
         if (!errors.isEmpty()) {
-            throw new PipelineException(errors.get(0)
-                    + (errors.size() == 1 ? "" : " (millrace lint lists " + (errors.size() - 1) + " more)"));
+            throw new PipelineException(Text.of(
+                    errors.get(0),
+                    (errors.size() == 1 ? "" : " (millrace lint lists " + (errors.size() - 1) + " more)")));
         }
         return this;
     }

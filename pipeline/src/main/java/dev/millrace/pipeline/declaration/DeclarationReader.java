@@ -1,6 +1,8 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,18 +56,20 @@ public record DeclarationReader(List<Path> layoutDirectories, Map<String, String
 
     private static Declaration connectors(Declaration.Kind kind, List<Path> files, List<Path> skipped) {
         Map<String, DeclaredConnector> connectors = new LinkedHashMap<>();
-        List<String> errors = new ArrayList<>();
+        List<Problem> errors = new ArrayList<>();
         for (Path file : files) {
             try {
                 DeclaredConnector connector =
                         hasExtension(file, "properties") ? ConnectorProperties.read(file) : ConnectorJson.read(file);
                 DeclaredConnector first = connectors.putIfAbsent(connector.name(), connector);
                 if (first != null) {
-                    errors.add(connector.where("name") + ": " + first.file() + " declares " + connector.name()
-                            + " too: rename or remove one");
+                    errors.add(Problem.of(
+                            Code.INVALID_PIPELINE,
+                            connector.where("name"),
+                            ": " + first.file() + " declares " + connector.name() + " too: rename or remove one"));
                 }
             } catch (PipelineException e) {
-                errors.add(String.valueOf(e.getMessage()));
+                errors.addAll(e.problems());
             }
         }
         return new Declaration(null, kind, List.copyOf(connectors.values()), null, skipped, List.copyOf(errors));

@@ -1,16 +1,16 @@
 package dev.millrace.pipeline.declaration;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.NearestName;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A connector as a file declares it.
@@ -32,13 +32,12 @@ public record DeclaredConnector(
         Map<String, Integer> lines,
         Map<String, String> keys) {
 
-    private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
-
     public DeclaredConnector {
         // No URL can address these names.
         if (name.strip().matches("\\.{0,2}")) {
-            throw new PipelineException(file + ":" + lines.getOrDefault("name", line) + ": no connector can be called '"
-                    + name + "': choose another name");
+            throw PipelineException.at(
+                    Term.line(file, lines.getOrDefault("name", line)),
+                    "no connector can be called '" + name + "': choose another name");
         }
     }
 
@@ -60,36 +59,37 @@ public record DeclaredConnector(
         return setting + "[" + item + "]";
     }
 
-    /** Returns the line that a problem is about. A message about an item of a list quotes that item first. */
-    public int lineOf(Problem problem) {
+    /** Returns the line that a problem is about. A column that it names may be an item of its setting. */
+    public int lineOf(Diagnostic problem) {
         return lineOf(subject(problem));
     }
 
-    /** Returns a problem's message; in the short form, with the key that the user typed in place of the setting. */
-    public String describe(Problem problem) {
-        String key = keys.get(subject(problem));
-        if (key == null) {
-            return problem.message();
+    /** Returns a problem; in the short form, with the key that the user typed in place of the setting. */
+    public Problem describe(Diagnostic found) {
+        String key = keys.get(subject(found));
+        // A missing key has the line of the key that needs it. The problem names the missing one.
+        boolean isMissing = key != null && !key.contains(".config.") && "".equals(config.get(found.setting()));
+        if (key == null || isMissing) {
+            return found.problem();
         }
-        // A transformation names its setting without the prefix.
-        String setting = Pattern.quote(problem.setting());
-        String ownName = Pattern.quote(problem.setting().replaceFirst("^transforms\\.[^.]+\\.", ""));
-        boolean isDefault = key.matches("(sources|sinks)\\." + Pattern.quote(label));
-        return key + ": "
-                + (isDefault
-                        ? problem.message()
-                        : problem.message().replaceFirst("^(" + setting + "|" + ownName + "): ", ""));
+        boolean isDefault = key.equals("sources." + label) || key.equals("sinks." + label);
+        return found.problem()
+                .withText(Term.key(key).as(key), ": ", isDefault ? found.problem() : found.withoutSetting());
     }
 
-    private String subject(Problem problem) {
-        Matcher quoted = QUOTED.matcher(problem.message());
-        String item = quoted.find() ? item(problem.setting(), quoted.group(1)) : "";
-        return keys.containsKey(item) ? item : problem.setting();
+    private String subject(Diagnostic found) {
+        return found.problem()
+                .text()
+                .all(Term.Kind.COLUMN)
+                .map(column -> item(found.setting(), column.name()))
+                .filter(keys::containsKey)
+                .findFirst()
+                .orElse(found.setting());
     }
 
     /** Returns the place of a setting as {@code file:line}. */
-    public String where(String setting) {
-        return file + ":" + lineOf(setting);
+    public Term where(String setting) {
+        return Term.line(file, lineOf(setting));
     }
 
     /** Completes the settings of a connector file. A connector without a name gets that of its file. */
@@ -105,8 +105,10 @@ public record DeclaredConnector(
 
         if (!config.containsKey("connector.class")) {
             Optional<String> near = NearestName.of("connector.class", config.keySet());
-            throw new PipelineException(connector.where(near.orElse("")) + ": connector.class is missing: "
-                    + near.map(key -> "correct the name of " + key).orElse("name the plugin to run"));
+            throw PipelineException.at(
+                    connector.where(near.orElse("")),
+                    "connector.class is missing: "
+                            + near.map(key -> "correct the name of " + key).orElse("name the plugin to run"));
         }
         return connector;
     }

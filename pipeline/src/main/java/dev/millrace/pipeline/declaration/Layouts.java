@@ -43,7 +43,7 @@ record Layouts(Path own, List<Path> shared) {
     private static Map<String, String> read(Path layout, Map<String, String> values) {
         var places = new Places(layout, new HashMap<>());
         if (!(YamlFile.read(layout, path -> true, places.lines()) instanceof ObjectNode settings)) {
-            throw new PipelineException(places.at() + ": a layout is a flat map of connector settings");
+            throw PipelineException.at(places.at(), "a layout is a flat map of connector settings");
         }
         Map<String, String> flat = new LinkedHashMap<>();
         settings.properties().forEach(setting -> {

@@ -1,10 +1,11 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.deploy.ApplyRequest;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,14 +48,14 @@ public record Pipeline(
         ShortForm shortForm,
         @Nullable HookUrl hook,
         Parallelism parallelism,
-        List<Problem> warnings) {
+        List<Diagnostic> warnings) {
 
     /**
      * The key {@code parallelism}.
      *
      * @param limits a sentence for each part of a plan that runs with one task all the same
      */
-    public record Parallelism(int count, List<String> limits) {
+    public record Parallelism(int count, List<Text> limits) {
 
         public static final int MAX = 64;
         public static final Parallelism ONE = new Parallelism(1, List.of());

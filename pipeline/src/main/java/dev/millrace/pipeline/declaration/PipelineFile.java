@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -61,8 +63,9 @@ public final class PipelineFile {
         }
         Map<List<String>, Integer> lines = new HashMap<>();
         if (!(YamlFile.read(file, PipelineFile::holdsSettings, lines) instanceof ObjectNode tree)) {
-            throw new PipelineException(
-                    file + ":1: empty, or no map: a pipeline has sources: and sinks:, connectors:, jobs: or topics:");
+            throw PipelineException.at(
+                    Term.line(file, 1),
+                    "empty, or no map: a pipeline has sources: and sinks:, connectors:, jobs: or topics:");
         }
         return new PipelineFile(file, layoutDirectories, tree, lines);
     }
@@ -91,7 +94,7 @@ public final class PipelineFile {
     private String nameIn(Entry entry) {
         String given = entry.text();
         if (given != null) {
-            TopicNames.requirePart(given, entry.place().at() + ": name: '" + given + "'");
+            TopicNames.requirePart(given, Text.of(entry.place().at(), ": name: '" + given + "'"));
             return given;
         }
         if (directory.getFileName() == null) {
@@ -99,7 +102,7 @@ public final class PipelineFile {
         }
         String folder = directory.getFileName().toString();
         TopicNames.requirePart(
-                folder, entry.place().at() + ": name: is not set, and the folder's name '" + folder + "'");
+                folder, Text.of(entry.place().at(), ": name: is not set, and the folder's name '" + folder + "'"));
         return folder;
     }
 
@@ -136,9 +139,11 @@ public final class PipelineFile {
         Map<String, @Nullable String> defaults = variables;
         for (String name : new TreeSet<>(settings.keySet())) {
             if (!defaults.containsKey(name)) {
-                throw new PipelineException(places.at("variables") + ": --set " + name + ": no such variable"
-                        + Hints.didYouMean(name, defaults.keySet()) + "; this pipeline has "
-                        + (defaults.isEmpty() ? "none" : String.join(", ", defaults.keySet())));
+                throw PipelineException.at(
+                        places.at("variables"),
+                        "--set " + name + ": no such variable"
+                                + Hints.didYouMean(name, defaults.keySet()) + "; this pipeline has "
+                                + (defaults.isEmpty() ? "none" : String.join(", ", defaults.keySet())));
             }
         }
         Map<String, String> values = new LinkedHashMap<>(given);
@@ -146,8 +151,9 @@ public final class PipelineFile {
         defaults.forEach((name, value) -> {
             if (!settings.containsKey(name)) {
                 if (value == null) {
-                    throw new PipelineException(places.at("variables", name) + ": variable '" + name
-                            + "' has no default: pass --set " + name + "=…");
+                    throw PipelineException.at(
+                            places.at("variables", name),
+                            "variable '" + name + "' has no default: pass --set " + name + "=…");
                 }
                 values.put(name, Variables.fill(value, values, places.place("variables", name)));
             }

@@ -48,9 +48,11 @@ enum PipelineKeys {
     PipelineException unknown(Place map, String key, List<String> further) {
         // Without a blank after its colon, a key runs into its value, which may hold a password.
         String word = key.split(":", 2)[0];
-        return new PipelineException(map.child(key).at() + ": unknown key '"
-                + String.join(".", map.child(word).path()) + "'"
-                + (word.equals(key) ? remedy(map, key, further) : ": put a blank after its colon"));
+        return PipelineException.at(
+                map.child(key).at(),
+                "unknown key '"
+                        + String.join(".", map.child(word).path()) + "'"
+                        + (word.equals(key) ? remedy(map, key, further) : ": put a blank after its colon"));
     }
 
     private String remedy(Place map, String key, List<String> further) {

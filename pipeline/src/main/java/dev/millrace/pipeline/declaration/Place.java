@@ -1,6 +1,10 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 
 /**
@@ -24,13 +28,18 @@ public record Place(Places places, List<String> path) {
     }
 
     /** Returns the place as {@code file:line}. */
-    public String at() {
-        return places.file() + ":" + places.line(path);
+    public Term at() {
+        return Term.line(places.file(), places.line(path));
     }
 
-    /** Returns the exception for a mistake here. The text has the cause and the remedy. */
-    public PipelineException error(String text) {
-        return new PipelineException(at() + ": " + this + ": " + text);
+    public Term key() {
+        return Term.key(toString()).as(toString());
+    }
+
+    /** Returns the exception for a mistake here. Its parts have the cause and the remedy. */
+    public PipelineException error(Object... text) {
+        return new PipelineException(Problem.of(Code.INVALID_PIPELINE, at(), ": ", key(), ": ", Text.of(text))
+                .about(key()));
     }
 
     /** Returns the keys with dots. The line tells the items of a list apart. */

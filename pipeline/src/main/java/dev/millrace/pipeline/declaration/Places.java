@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,8 @@ public record Places(Path file, Map<List<String>, Integer> lines, Map<List<Strin
     }
 
     /** Returns the place of a path as {@code file:line}. */
-    public String at(String... path) {
-        return file + ":" + line(List.of(path));
+    public Term at(String... path) {
+        return Term.line(file, line(List.of(path)));
     }
 
     /** Returns whether the file has a key. */

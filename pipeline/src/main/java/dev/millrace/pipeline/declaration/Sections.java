@@ -2,6 +2,7 @@ package dev.millrace.pipeline.declaration;
 
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.streams.StreamsConfig;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -71,8 +72,8 @@ final class Sections {
                 && connectors.isEmpty()
                 && pipeline.jobs().isEmpty()
                 && shortForm.isEmpty()) {
-            throw new PipelineException(
-                    root.place().at() + ": nothing to run: declare sources: and sinks:, connectors:, jobs: or topics:");
+            throw PipelineException.at(
+                    root.place().at(), "nothing to run: declare sources: and sinks:, connectors:, jobs: or topics:");
         }
         return pipeline;
     }
@@ -81,7 +82,7 @@ final class Sections {
         Entry entry = root.get("connector.prefix");
         String prefix = entry.text();
         if (prefix != null && !prefix.isEmpty()) {
-            TopicNames.requirePart(prefix, entry.place().at() + ": connector.prefix: '" + prefix + "'");
+            TopicNames.requirePart(prefix, Text.of(entry.place().at(), ": connector.prefix: '" + prefix + "'"));
         }
         return prefix;
     }
@@ -133,7 +134,8 @@ final class Sections {
             if (runs(source.with(PipelineKeys.SOURCE, source.keys()))) {
                 String topic = source.get("topic").word();
                 if (topic != null) {
-                    TopicNames.require(topic, source.get("topic").place().at() + ": topic: '" + topic + "'");
+                    TopicNames.require(
+                            topic, Text.of(source.get("topic").place().at(), ": topic: '" + topic + "'"));
                 }
                 sources.add(new Source(
                         endpoint(source),
@@ -235,7 +237,7 @@ final class Sections {
         }
         Entry topics = errors.get("dead.letter.topics");
         for (String topic : topics.texts()) {
-            TopicNames.require(topic, topics.place().at() + ": " + topics.place() + ": '" + topic + "'");
+            TopicNames.require(topic, Text.of(topics.place().at(), ": " + topics.place() + ": '" + topic + "'"));
         }
         return new Pipeline.Errors(tolerance.equals("all"), topics.texts());
     }
@@ -264,7 +266,7 @@ final class Sections {
                             .noneMatch(sink -> view.url().equals(sink.endpoint().url()))) {
                 throw entry.get("interval.ms")
                         .place()
-                        .error("needs a sink with the same connection.url: copy it from there");
+                        .error(Text.format("needs a sink with the same {connection.url}: copy it from there"));
             }
             views.add(view);
         }
@@ -287,8 +289,7 @@ final class Sections {
         List<Entry> parts = root.get(section).entries(example);
         for (Entry part : parts) {
             if (part.isAbsent()) {
-                throw new PipelineException(
-                        part.place().at() + ": " + part.place() + " is empty: indent its settings below it");
+                throw PipelineException.at(part.place().at(), part.place() + " is empty: indent its settings below it");
             }
         }
         return parts;
@@ -323,7 +324,7 @@ final class Sections {
         }
     }
 
-    private static String quoted(Entry part) {
-        return part.place().at() + ": " + part.place().path().get(0) + ": '" + part.name() + "'";
+    private static Text quoted(Entry part) {
+        return Text.of(part.place().at(), ": " + part.place().path().get(0) + ": '" + part.name() + "'");
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.declaration;
 
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,7 +71,7 @@ public record Sql(
      *
      * @param line in the text, from 1; 0 if it is not known
      */
-    public String at(int line) {
-        return file + ":" + (keepsLines && line > 0 ? firstLine + line - 1 : firstLine);
+    public Term at(int line) {
+        return Term.line(file, keepsLines && line > 0 ? firstLine + line - 1 : firstLine);
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.declaration;
 
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Text;
 import org.apache.kafka.common.internals.Topic;
 
 /** Refuses names that brokers would refuse later, when the pipeline is half started. */
@@ -19,25 +20,25 @@ final class TopicNames {
      *
      * @param where the file, key and name, for the message
      */
-    static void require(String topic, String where) {
+    static void require(String topic, Text where) {
         requireLength(topic, LENGTH_MAX, where);
         if (!Topic.isValid(topic)) {
-            throw new PipelineException(where + " can't be a topic's name: " + REMEDY);
+            throw new PipelineException(Text.of(where, " can't be a topic's name: " + REMEDY));
         }
     }
 
     /** Checks a name that becomes part of topic and folder names. */
-    static void requirePart(String name, String where) {
+    static void requirePart(String name, Text where) {
         requireLength(name, PART_LENGTH_MAX, where);
         if (!Topic.isValid(name)) {
-            throw new PipelineException(where + " can't be part of the names of topics and folders: " + REMEDY);
+            throw new PipelineException(Text.of(where, " can't be part of the names of topics and folders: " + REMEDY));
         }
     }
 
-    private static void requireLength(String name, int max, String where) {
+    private static void requireLength(String name, int max, Text where) {
         if (name.length() > max) {
             throw new PipelineException(
-                    where + " has " + name.length() + " characters: choose one of " + max + " at most");
+                    Text.of(where, " has " + name.length() + " characters: choose one of " + max + " at most"));
         }
     }
 }

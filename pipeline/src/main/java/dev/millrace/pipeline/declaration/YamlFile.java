@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +77,8 @@ public final class YamlFile {
             Node root = new Yaml(options).compose(new StringReader(TextFile.read(file)));
             return root == null ? null : new YamlFile(file, holdsSettings, lines).value(root, List.of());
         } catch (MarkedYAMLException e) {
-            throw new PipelineException(at(file, e.getProblemMark()) + ": not YAML: " + YamlMistakes.describe(e), e);
+            throw new PipelineException(
+                    Text.of(at(file, e.getProblemMark()), ": not YAML: " + YamlMistakes.describe(e)), e);
         } catch (YAMLException e) {
             throw new PipelineException(
                     file + ": not YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
@@ -84,7 +87,7 @@ public final class YamlFile {
 
     private JsonNode value(Node node, List<String> path) {
         if (path.size() > DEPTH_MAX) {
-            throw new PipelineException(at(file, node.getStartMark()) + ": an alias contains itself: remove it");
+            throw PipelineException.at(at(file, node.getStartMark()), "an alias contains itself: remove it");
         }
         if (node instanceof MappingNode mapping) {
             return map(mapping, path);
@@ -112,8 +115,8 @@ public final class YamlFile {
         int[] window = start.getBuffer();
         int first = start.getPointer();
         if (first + 1 < window.length && window[first] == '!' && window[first + 1] != '!') {
-            throw new PipelineException(
-                    at(file, start) + ": a value that begins with ! is a tag in YAML: put the whole value in quotes");
+            throw PipelineException.at(
+                    at(file, start), "a value that begins with ! is a tag in YAML: put the whole value in quotes");
         }
         return scalar.getValue();
     }
@@ -122,12 +125,13 @@ public final class YamlFile {
         ObjectNode map = JsonNodeFactory.instance.objectNode();
         for (NodeTuple entry : mapping.getValue()) {
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
-                throw new PipelineException(at(file, entry.getKeyNode().getStartMark())
-                        + ": a key is no plain text: put a value with ${...} in quotes");
+                throw PipelineException.at(
+                        at(file, entry.getKeyNode().getStartMark()),
+                        "a key is no plain text: put a value with ${...} in quotes");
             }
             if (map.has(key.getValue())) {
-                throw new PipelineException(
-                        at(file, key.getStartMark()) + ": the key '" + key.getValue() + "' is there twice: remove one");
+                throw PipelineException.at(
+                        at(file, key.getStartMark()), "the key '" + key.getValue() + "' is there twice: remove one");
             }
             lines.put(with(path, key.getValue()), key.getStartMark().getLine() + 1);
             boolean isSetting = holdsSettings.test(path) && entry.getValueNode() instanceof ScalarNode;
@@ -146,7 +150,7 @@ public final class YamlFile {
         return longer;
     }
 
-    private static String at(Path file, @Nullable Mark mark) {
-        return mark == null ? file.toString() : file + ":" + (mark.getLine() + 1);
+    private static Term at(Path file, @Nullable Mark mark) {
+        return Term.line(file, mark == null ? 1 : mark.getLine() + 1);
     }
 }

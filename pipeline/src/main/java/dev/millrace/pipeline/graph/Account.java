@@ -1,10 +1,12 @@
 package dev.millrace.pipeline.graph;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
  * @param written accepted by a topic or a sink's connector
  * @param filtered dropped on purpose: by a transform, or by a job as late, unmatched or invalid
  * @param setAside failed and skipped, with or without a dead letter
+ * @param problems its warnings
  * @param late the filtered records of a job whose windows were closed
  * @param unmatched the filtered records of a job for which an inner join found no partner
  * @param emptyTables the tables without rows that a source or sink has passed on
@@ -24,7 +27,7 @@ public record Account(
         long written,
         long filtered,
         long setAside,
-        List<String> warnings,
+        List<Problem> problems,
         long late,
         long unmatched,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long emptyTables) {
@@ -56,15 +59,15 @@ public record Account(
         };
     }
 
+    @JsonProperty
+    public List<String> warnings() {
+        return problems.stream().map(Problem::toString).toList();
+    }
+
     public Account withWarnings(List<String> more) {
-        return with(Stream.concat(warnings.stream(), more.stream()).toList());
-    }
-
-    public Account worded(UnaryOperator<String> words) {
-        return with(warnings.stream().map(words).toList());
-    }
-
-    private Account with(List<String> all) {
+        Stream<Problem> added =
+                more.stream().map(line -> Problem.of(Code.OTHER, line).asWarning());
+        List<Problem> all = Stream.concat(problems.stream(), added).toList();
         return new Account(name, kind, read, written, filtered, setAside, all, late, unmatched, emptyTables);
     }
 }

@@ -1,13 +1,26 @@
 package dev.millrace.pipeline.graph;
 
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** All connectors and jobs of a pipeline, wherever they run. */
-public record Graph(String name, List<Part> parts, Pipeline.Errors errors) {
+/**
+ * All connectors and jobs of a pipeline, wherever they run.
+ *
+ * @param ownWords rewords the terms of the file, for a user who has not written it
+ */
+public record Graph(String name, List<Part> parts, Pipeline.Errors errors, UnaryOperator<Problem> ownWords) {
+    public Graph(String name, List<Part> parts, Pipeline.Errors errors) {
+        this(name, parts, errors, UnaryOperator.identity());
+    }
+
+    public Graph withWords(UnaryOperator<Problem> words) {
+        return new Graph(name, parts, errors, words);
+    }
 
     public List<Part> of(Account.Kind kind) {
         return parts.stream().filter(part -> part.kind() == kind).toList();
@@ -35,6 +48,11 @@ public record Graph(String name, List<Part> parts, Pipeline.Errors errors) {
     /** Returns the words of the file for a connector's messages. */
     public ShortFormWords words(String connector) {
         return new ShortFormWords(connector, part(connector).map(Part::origin).orElse(null), Map.of());
+    }
+
+    /** Returns a connector's problem as the user is to read it. */
+    public Problem worded(String connector, Problem problem) {
+        return ownWords.apply(words(connector).apply(problem));
     }
 
     public Optional<Part> part(String connector) {

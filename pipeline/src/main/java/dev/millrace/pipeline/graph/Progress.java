@@ -7,6 +7,7 @@ import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Progress(Graph graph, WorkerProgress worker) {
 
     /** A failed connector, task or job, with the worker's message. */
-    public record Failure(String title, String connector, String error) {}
+    public record Failure(String title, String connector, Problem error) {}
 
     public Optional<Failure> failure() {
         return Stream.of(
@@ -50,9 +51,9 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 .findFirst();
     }
 
-    private static Stream<Failure> failure(String title, String connector, RunState state, @Nullable String error) {
-        return state == RunState.FAILED
-                ? Stream.of(new Failure(title, connector, String.valueOf(error)))
+    private static Stream<Failure> failure(String title, String connector, RunState state, @Nullable Problem error) {
+        return state == RunState.FAILED && error != null
+                ? Stream.of(new Failure(title, connector, error))
                 : Stream.empty();
     }
 
@@ -144,7 +145,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 counts.filtered(),
                 counts.setAside() + letters,
                 connector.warnings().stream()
-                        .map(graph.words(connector.name())::apply)
+                        .map(warning -> graph.worded(connector.name(), warning))
                         .toList(),
                 0,
                 0,
@@ -169,15 +170,17 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 .forEach(connector -> errors.put(graph.name(connector.name()), "see the log"));
         worker.sources().stream()
                 .filter(task -> task.failed() > 0)
-                .forEach(task -> errors.put(
-                        graph.name(task.id().connector()),
-                        graph.words(task.id().connector()).apply(String.valueOf(task.error()))));
+                .forEach(task -> note(errors, task.id().connector(), task.error()));
         worker.sinks().stream()
                 .filter(task -> task.failed() > 0)
-                .forEach(task -> errors.put(
-                        graph.name(task.id().connector()),
-                        graph.words(task.id().connector()).apply(String.valueOf(task.error()))));
+                .forEach(task -> note(errors, task.id().connector(), task.error()));
         return errors;
+    }
+
+    private void note(Map<String, String> errors, String connector, @Nullable Problem last) {
+        errors.put(
+                graph.name(connector),
+                last == null ? "see the log" : graph.worded(connector, last).toString());
     }
 
     /** Returns the parts whose records don't get through. */
@@ -188,7 +191,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
             if (trouble != null) {
                 troubles.put(
                         graph.name(connector.name()),
-                        trouble.withCause(graph.words(connector.name()).apply(trouble.cause())));
+                        trouble.withCause(graph.worded(connector.name(), trouble.problem())));
             }
         }
         return troubles;

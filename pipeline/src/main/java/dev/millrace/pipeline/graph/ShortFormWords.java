@@ -1,86 +1,184 @@
 package dev.millrace.pipeline.graph;
 
 import dev.millrace.connect.task.RecordPosition;
+import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words a connector's messages for the author of a source or sink, who has typed keys instead of its settings.
+ * Words a connector's problems for the author of a source or sink, who has typed keys instead of its settings.
  *
- * @param origin the part's key, such as {@code sinks.report}; null for another connector, whose messages stay as they are
+ * @param origin the part's key, such as {@code sinks.report}; null for another connector, whose problems stay as they are
  * @param rows the names of rows, by the text of their {@link RecordPosition}
  */
 public record ShortFormWords(String connector, @Nullable String origin, Map<String, String> rows) {
+    public static final ShortFormWords UNCHANGED = new ShortFormWords("", null, Map.of());
 
-    /** The key that sets bad records aside. */
-    public static final String TOLERANCE = "errors: {tolerance: all}";
+    private static final String TOLERANCE = "errors: {tolerance: all}";
+    private static final Map<String, String> OF_TRANSFORMS =
+            Map.of("ExpressionFilter", "where", "ExpressionMapping", "select");
+    private static final Map<String, String> OF_SOURCES = Map.of(
+            "connection.url", "url",
+            "input.path", "path",
+            "table.patterns", "tables",
+            "index.names", "tables",
+            "pk.fields", "key",
+            "key.fields", "key",
+            "schema.generation.key.fields", "key",
+            "cursor.column.name", "cursor",
+            "incrementing.field.name", "cursor");
 
-    private static final String CONNECTOR = "\0connector";
-    private static final String ORIGIN = "\0origin";
-    private static final String COMMAND = "\0command";
-    private static final String RESET =
-            "start again with --fresh (after apply: millrace " + COMMAND + " " + CONNECTOR + ")";
-
-    /** The remedies and names that are more than a setting. */
-    private static final List<Map.Entry<Pattern, String>> PHRASES = List.of(
-            phrase("errors\\.tolerance=all (and|with) errors\\.deadletterqueue\\.topic\\.name", TOLERANCE),
-            phrase("malformed\\.rows to skip or dead-letter", TOLERANCE + " to set such rows aside"),
-            phrase("(reset|delete|change) the connector's offsets( \\(in a run or copy, with --fresh\\))?", RESET),
-            phrase("stop the connector, reset its offsets \\(DELETE \\S+ and resume it", "and " + RESET),
-            phrase("rename the connector, or reset its offsets \\(DELETE [^)]+\\)", "give " + ORIGIN + " another name"),
-            phrase("PATCH /connectors/(\\S+)/offsets", "millrace offsets set $1"),
-            phrase(
-                    "correct the record or the table,",
-                    "correct the table, or correct the row and load all again (--fresh),"),
-            phrase(
-                    "(Cannot write to topic ([\\w.-]+): .*)the topic's max\\.message\\.bytes",
-                    "$1topics: {$2: {config: {max.message.bytes: ...}}} with --fresh"),
-            phrase("(\\.config\\.(\\S+): Invalid value .*?) for configuration \\2", "$1"),
-            phrase("\\.follow: is missing", ".cursor: is missing"),
-            phrase("the columns of pk\\.fields", "the key's columns"),
-            phrase("the transform ExpressionFilter", ORIGIN + ".where"),
-            phrase("the transform ExpressionMapping", ORIGIN + ".select"),
-            phrase(
-                    "record from \\{[^}]*?\\b(table|shard)=([^,}]+)[^}]*}( at \\{.*?}(?=: | with | has | is ))?",
-                    "row of $1 $2"),
-            phrase("record from (?=[^{]+?:\\d)", "row at "));
+    private static final Map<String, String> OF_SINKS = Map.of(
+            "connection.url", "url",
+            "output.path", "path",
+            "table.name.format", "table",
+            "index.name.format", "table",
+            "topics.regex", "from");
 
     public static ShortFormWords of(DeclaredConnector declared) {
         return new ShortFormWords(declared.name(), Part.originOf(declared), Map.of());
-    }
-
-    private static Map.Entry<Pattern, String> phrase(String pattern, String words) {
-        return Map.entry(Pattern.compile(pattern), words);
     }
 
     public ShortFormWords withRows(Map<String, String> names) {
         return new ShortFormWords(connector, origin, names);
     }
 
-    public String apply(String message) {
-        if (origin == null) {
-            return message;
-        }
-        String text = message;
-        for (Map.Entry<Pattern, String> phrase : PHRASES) {
-            text = phrase.getKey().matcher(text).replaceAll(phrase.getValue());
-        }
-        text = SettingKeys.replaceAll(text, origin)
-                .replace(COMMAND, origin.startsWith("sources.") ? "reload" : "offsets reset")
-                .replace(CONNECTOR, connector)
-                .replace(ORIGIN, origin);
-        return RecordPosition.replaceAll(text, position -> rows.get(position.toString()));
+    /** Returns other words for the part, such as {@code task report-0}, as a term. */
+    public Term part(String words) {
+        return Term.key(Objects.requireNonNullElse(origin, "connectors." + connector))
+                .as(words);
     }
 
-    /** Words a message without the place of its row, so that equal reasons can be counted. */
-    public String ofAnyRow(String message) {
-        return origin == null
-                ? message
-                : RecordPosition.replaceAll(
-                        apply(message),
-                        position -> "row of " + position.partition().topic());
+    public Problem apply(Problem problem) {
+        if (origin == null) {
+            return problem;
+        }
+        List<Term> terms = problem.text().terms();
+        List<Object> parts = new ArrayList<>();
+        for (int i = 0; i < terms.size(); i++) {
+            if (isInConfig(terms.get(i))) {
+                parts.add(configEntry(terms.get(i), joinsEntries(terms, i - 1), joinsEntries(terms, i + 1)));
+            } else if (!joinsEntries(terms, i)) {
+                parts.add(word(terms.get(i)));
+            }
+        }
+        return problem.withText(parts.toArray());
+    }
+
+    /** Returns the wording for a status. Its texts, such as Kafka's stack traces, quote these problems. */
+    public Messages messages(Stream<Problem> problems) {
+        List<Problem> longestFirst = problems.sorted(
+                        Comparator.comparing(problem -> -problem.toString().length()))
+                .toList();
+        return new Messages(text -> replace(text, longestFirst), this::apply);
+    }
+
+    private String replace(String text, List<Problem> quoted) {
+        String worded = text;
+        for (Problem problem : quoted) {
+            if (worded.contains(problem.toString())) {
+                worded = replaceInCauses(
+                        worded.replace(problem.toString(), apply(problem).toString()), problem);
+            }
+        }
+        return worded;
+    }
+
+    /** The message of a cause in a stack trace is a part of the problem. */
+    private String replaceInCauses(String trace, Problem problem) {
+        List<Term> terms = problem.text().terms();
+        String worded = trace;
+        for (int from = 0; from < terms.size() && trace.contains("\nCaused by: "); from++) {
+            for (int to = terms.size(); to > from; to--) {
+                Problem part = problem.withText(new Text(terms.subList(from, to)));
+                worded = worded.replace("Exception: " + part + "\n", "Exception: " + apply(part) + "\n");
+            }
+        }
+        return worded;
+    }
+
+    /** Words a problem without the place of its row, so that equal reasons can be counted. */
+    public String ofAnyRow(Problem problem) {
+        Map<String, String> topics = new HashMap<>();
+        RecordPosition.in(problem)
+                .forEach(row ->
+                        topics.put(row.toString(), "row of " + row.partition().topic()));
+        return withRows(topics).apply(problem).toString();
+    }
+
+    private Object word(Term term) {
+        return switch (term.kind()) {
+            case SETTING -> key(keys().get(term.name()), term);
+            case TRANSFORM -> key(OF_TRANSFORMS.get(term.name()), term);
+            case ROW ->
+                term.as(RecordPosition.of(term)
+                        .map(position -> rows.get(position.toString()))
+                        .orElse(Objects.requireNonNullElse(term.value(), term.text())));
+            case TOLERANCE -> term.as(TOLERANCE);
+            case SET_ASIDE -> Text.of("set ", term.as(TOLERANCE), " to set such rows aside");
+            case SIZE_LIMIT ->
+                Text.of(term.as("topics: {" + term.name() + ": {config: {max.message.bytes: ...}}}"), " with --fresh");
+            case START_AGAIN -> {
+                String command = "millrace " + (isSource() ? "reload " : "offsets reset ") + connector;
+                yield Text.of(term.as("start again with --fresh"), fileAdvice(" (after apply: " + command + ")"));
+            }
+            case SET_OFFSETS -> term.as("millrace offsets set " + connector);
+            case RENAME -> fileAdvice("give " + origin + " another name");
+            case CORRECT_ROW -> term.as("correct the table, or correct the row and load all again (--fresh)");
+            case WORDS, REMEDY, LINE, KEY, TABLE, COLUMN, FILE_ADVICE, OPTION_ADVICE -> term;
+        };
+    }
+
+    private static Term fileAdvice(String words) {
+        return Term.of(Term.Kind.FILE_ADVICE, words, "");
+    }
+
+    private Term key(@Nullable String key, Term term) {
+        String path = origin + "." + key;
+        String text = term.value() == null ? path : path + ": " + yaml(term.value());
+        return key == null ? term : new Term(Term.Kind.KEY, text, path, term.value(), null);
+    }
+
+    /** A name without a dot, such as {@code query}, reads well as it is. */
+    private boolean isInConfig(Term term) {
+        return term.kind() == Term.Kind.SETTING && term.name().contains(".") && !keys().containsKey(term.name());
+    }
+
+    /** A part has one config, so two settings that are to be set together share its braces. */
+    private boolean joinsEntries(List<Term> terms, int i) {
+        return i > 0
+                && i + 1 < terms.size()
+                && terms.get(i).text().equals(" and ")
+                && isInConfig(terms.get(i - 1))
+                && isInConfig(terms.get(i + 1));
+    }
+
+    private Term configEntry(Term setting, boolean follows, boolean isFollowed) {
+        String value = setting.value();
+        String entry = yaml(setting.name()) + ": " + (value == null ? "..." : yaml(value));
+        String text = (follows ? ", " : origin + ".config: {") + entry + (isFollowed ? "" : "}");
+        return new Term(Term.Kind.KEY, text, origin + ".config." + setting.name(), value == null ? "..." : value, null);
+    }
+
+    private Map<String, String> keys() {
+        return isSource() ? OF_SOURCES : OF_SINKS;
+    }
+
+    private boolean isSource() {
+        return origin != null && origin.startsWith("sources.");
+    }
+
+    private static String yaml(String text) {
+        return text.matches("(?!(?i)null$)\\w[\\w.-]*") ? text : "'" + text.replace("'", "''") + "'";
     }
 }

@@ -16,6 +16,7 @@ import dev.millrace.pipeline.sql.SqlTypes;
 import dev.millrace.pipeline.sql.StoredQuery;
 import dev.millrace.rows.contract.end.SourceEnd.Use;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.SqlException;
 import dev.millrace.sql.plan.Table;
@@ -85,8 +86,7 @@ final class InputTables {
             } catch (KafkaException e) {
                 String origin = place.path().get(0).equals("sources") ? place.toString() : null;
                 var words = new ShortFormWords(source.config().getOrDefault("name", ""), origin, Map.of());
-                throw place.error("a query needs its columns, which can't be read: "
-                        + words.apply(String.valueOf(e.getMessage())));
+                throw place.error("a query needs its columns, which can't be read: ", words.apply(Problem.from(e)));
             }
         });
     }

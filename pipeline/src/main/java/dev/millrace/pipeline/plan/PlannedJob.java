@@ -13,6 +13,7 @@ import dev.millrace.pipeline.job.JobInspection;
 import dev.millrace.pipeline.job.StateSetting;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.QueryPlan;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public record PlannedJob(JobConfig config, JobCode code, JobInspection inspectio
         try (URLClassLoader classes = code.loader()) {
             return new PlannedJob(config, code, JobInspection.of(config, classes, code.outputs()));
         } catch (PipelineException e) {
-            throw new PipelineException(pipeline.places().at("jobs", name) + ": " + e.getMessage(), e);
+            throw new PipelineException(Text.of(pipeline.places().at("jobs", name), ": " + e.getMessage()), e);
         } catch (IOException e) {
             throw new UncheckedIOException("The jars of job " + name + " can't be closed", e);
         }

@@ -8,15 +8,14 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.pipeline.sql.Descriptions;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** Makes the plan of a declaration. Reads and compiles the code of jobs. Reaches no server, except for the columns that queries read. */
 public final class Planner {
-    private static final Pattern PLACED = Pattern.compile(".*\\.java:\\d+: ");
 
     private Planner() {}
 
@@ -79,9 +78,10 @@ public final class Planner {
             return JobCode.of(pipeline, job);
         } catch (PipelineException e) {
             // The errors of the compiler have places of their own.
-            throw e.lines().size() > 1 || PLACED.matcher(e.lines().get(0)).lookingAt()
+            throw e.lines().size() > 1
+                            || PipelineException.lineOf(e.problems().get(0)).isPresent()
                     ? e
-                    : new PipelineException(pipeline.places().at("jobs", job) + ": " + e.getMessage(), e);
+                    : new PipelineException(Text.of(pipeline.places().at("jobs", job), ": " + e.getMessage()), e);
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.millrace.pipeline.declaration.Sql;
 import dev.millrace.pipeline.sql.QueryPlanners;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.StoredQuery;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.sql.plan.Catalog;
 import dev.millrace.sql.plan.PlanJson;
 import dev.millrace.sql.plan.Query;
@@ -89,8 +90,9 @@ final class SqlPlans {
             }
             return standsFor(stored.text(), former, plan, name, catalog) ? stored.json() : json;
         } catch (SqlException e) {
-            List<String> lines = e.all().stream()
-                    .map(each -> sql.at(each.line()) + ": " + place + ": " + each.getMessage() + catalog.advice(each))
+            List<Text> lines = e.all().stream()
+                    .map(each -> Text.of(
+                            sql.at(each.line()), ": " + place + ": " + each.getMessage() + catalog.advice(each)))
                     .toList();
             throw lines.size() == 1 ? new PipelineException(lines.get(0), e) : new PipelineException(lines);
         }

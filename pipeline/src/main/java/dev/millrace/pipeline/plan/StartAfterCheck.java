@@ -6,6 +6,7 @@ import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Map;
 
@@ -20,14 +21,15 @@ final class StartAfterCheck {
         var waits = new Waits(
                 part -> StartAfter.of(graph.part(part).map(Part::config).orElse(Map.of())));
         for (DeclaredConnector connector : declared) {
-            String place = connector.where(StartAfter.SETTING) + ": " + StartAfter.SETTING + ": ";
+            Text place = Text.of(connector.where(StartAfter.SETTING), ": " + StartAfter.SETTING + ": ");
             for (String other : StartAfter.of(connector.config())) {
                 if (!sources.contains(other)) {
-                    throw new PipelineException(place + "the pipeline has no source '" + other
-                            + "' on its workers: name one of " + sources);
+                    throw new PipelineException(Text.format(
+                            "{}the pipeline has no source '{}' on its workers: name one of {}", place, other, sources));
                 }
                 if (waits.leadsTo(other, connector.name())) {
-                    throw new PipelineException(place + connector.name() + " would wait for itself: remove " + other);
+                    throw new PipelineException(
+                            Text.format("{}{} would wait for itself: remove {}", place, connector.name(), other));
                 }
             }
         }

@@ -13,6 +13,9 @@ import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.plan.shortform.ShortForm;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,13 +44,14 @@ public record Audit(Progress progress) {
     private Optional<Finding> unreached(Part source) {
         boolean hasTasks = progress.worker().sources().stream()
                 .anyMatch(task -> task.id().connector().equals(source.connector()));
+        Term part = progress.graph().words(source.connector()).part("connector " + source.name());
+        Problem unread = progress.graph().worded(source.connector(), Code.UNREACHABLE.of("{}: nothing was read", part));
         return Optional.ofNullable(hasTasks ? null : progress.troubles().get(source.name()))
                 .map(trouble -> new Finding(
                         source.name(),
                         Account.Kind.SOURCE,
                         true,
-                        "connector " + source.name() + ": nothing was read: " + trouble.cause()
-                                + "; check the address and the login"));
+                        unread + ": " + trouble.cause() + "; check the address and the login"));
     }
 
     /** Checks a pipeline that still runs. A source that does not tell its topics may yet write any with its prefix. */

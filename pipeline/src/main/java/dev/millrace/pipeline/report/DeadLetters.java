@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.report;
 
+import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.ShortFormWords;
@@ -46,6 +47,7 @@ public record DeadLetters(BoundedReader reader) {
                     .filter(REASON.asMatchPredicate())
                     .flatMap(name -> header(letter, name).stream())
                     .reduce((earlier, later) -> later)
+                    .map(reason -> ErrorHeaders.problem(letter.headers(), reason))
                     .ifPresent(reason -> reasons.merge(words.ofAnyRow(reason), 1L, Long::sum));
         });
         return new Count(topic, records.get(), reasons);

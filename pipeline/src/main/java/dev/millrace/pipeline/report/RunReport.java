@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,22 +65,6 @@ public record RunReport(
         return parts.stream()
                 .filter(part -> part.kind() == kind)
                 .collect(Collectors.toMap(Account::name, figure::applyAsLong, Long::sum, TreeMap::new));
-    }
-
-    /** Returns the report with other words in its warnings and errors. */
-    public RunReport worded(UnaryOperator<String> words) {
-        return new RunReport(
-                pipeline,
-                through,
-                stopped,
-                seconds,
-                parts.stream().map(part -> part.worded(words)).toList(),
-                setAside,
-                reasons,
-                errors.stream().map(words).toList(),
-                data,
-                bootstrapServers,
-                lines);
     }
 
     public RunReport with(List<String> newLines, List<String> moreErrors) {

@@ -5,7 +5,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.Deployment;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.RecordClients;
@@ -88,8 +88,8 @@ public final class OwnWorkerRollout {
     }
 
     /** Returns an error for each of these jobs whose state is that of another query. */
-    public static List<Problem> changedQueries(ConnectWorker worker, Map<String, Map<String, String>> configs) {
-        List<Problem> problems = new ArrayList<>();
+    public static List<Diagnostic> changedQueries(ConnectWorker worker, Map<String, Map<String, String>> configs) {
+        List<Diagnostic> problems = new ArrayList<>();
         changedPlans(worker, configs).forEach((name, change) -> {
             String cause = change.filter(input -> !input.columns().isEmpty())
                     .map(input -> input + ", so ")
@@ -100,7 +100,7 @@ public final class OwnWorkerRollout {
                             worker.worker().admin(),
                             () -> RecordClients.reader(worker.settings().consumerSettings()))
                     .errors()
-                    .forEach(error -> problems.add(Problem.error(name, "", cause + error)));
+                    .forEach(error -> problems.add(Diagnostic.error(name, "", cause + error)));
         });
         return problems;
     }

@@ -46,7 +46,7 @@ class DeclarationReaderTest {
                     Charset.forName(charset));
             DeclaredConnector connector = read().requireNoErrors().connectors().get(0);
             assertThat(connector.config()).isEqualTo(Map.of("name", "a", "connector.class", "Ü", "v", "1.10"));
-            assertThat(connector.where("v")).isEqualTo(file + ":3");
+            assertThat(connector.where("v")).hasToString(file + ":3");
             Files.delete(file);
         }
     }
@@ -70,6 +70,7 @@ class DeclarationReaderTest {
     void an_error_names_its_line_and_cause(String json, String cause) throws IOException {
         write("a.json", json);
         assertThat(read().errors())
+                .map(Object::toString)
                 .singleElement()
                 .asString()
                 .contains("a.json:1: ", cause)

@@ -1,6 +1,10 @@
 package dev.millrace.rows.contract;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -15,13 +19,17 @@ public final class Contact {
         Contact contact();
     }
 
-    private final Map<Object, String> errors = new ConcurrentHashMap<>();
+    private final Map<Object, Problem> errors = new ConcurrentHashMap<>();
     private final Map<Object, Long> requestsNs = new ConcurrentHashMap<>();
     private volatile boolean longWork;
 
-    /** Notes an error after which the party tries again. */
+    /** Notes an error after which the party tries again to reach its system. */
     public void onRetry(Object party, String error) {
-        errors.put(party, error);
+        onRetry(party, Problem.of(Code.UNREACHABLE, error));
+    }
+
+    public void onRetry(Object party, Problem problem) {
+        errors.put(party, problem);
     }
 
     public void onSuccess(Object party) {
@@ -57,9 +65,9 @@ public final class Contact {
         longWork = false;
     }
 
-    /** Returns an error that is being retried, or an empty text. */
-    public String outage() {
-        return errors.values().stream().sorted().findFirst().orElse("");
+    /** Returns an error that is being retried. */
+    public Optional<Problem> outage() {
+        return errors.values().stream().min(Comparator.comparing(Problem::toString));
     }
 
     public long waitingMs() {

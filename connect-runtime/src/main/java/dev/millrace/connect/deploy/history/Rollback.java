@@ -6,7 +6,7 @@ import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
 import dev.millrace.connect.deploy.ConnectCluster;
 import dev.millrace.connect.deploy.ConnectCluster.Owner;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Rollout;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,9 +74,9 @@ public final class Rollback {
     }
 
     private ApplyReport restore(String deployment, DeploymentRevision rollout) {
-        List<Problem> problems = new ArrayList<>();
+        List<Diagnostic> problems = new ArrayList<>();
         if (rollout.parts().isEmpty()) {
-            problems.add(Problem.error(
+            problems.add(Diagnostic.error(
                     "",
                     "",
                     "rollout " + rollout.number() + " has left " + deployment
@@ -88,13 +88,13 @@ public final class Rollback {
             Owner owner = owners.get(name);
             Revision revision = history.revision(name, number).orElse(null);
             if (revision == null) {
-                problems.add(Problem.error(
+                problems.add(Diagnostic.error(
                         name,
                         "",
                         "its config of rollout " + rollout.number()
                                 + " has left the history: name a later rollout, or apply the files"));
             } else if (owner != null && !owner.deployment().equals(deployment)) {
-                problems.add(Problem.error(
+                problems.add(Diagnostic.error(
                         name,
                         "",
                         "belongs to deployment " + owner.deployment()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.health.MirrorFigures;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures the latest ones, oldest first
  * @param warnings the first ones that its plugins have logged, without those about outages that have ended
  * @param warnedAt the time of each of the warnings; empty on workers of earlier releases
+ * @param problems the present failure, the last error and the warnings as values
  * @param trouble null while its records get through
  * @param waitsFor the connectors that have to catch up before the task starts
  * @param caughtUpRevision the last set of task configs in which the task has reached the end of its input; null for none
@@ -35,6 +37,7 @@ public record Activity(
         List<Failure> failures,
         List<String> warnings,
         @JsonProperty("warned_at") List<Long> warnedAt,
+        List<Problem> problems,
         @Nullable Trouble trouble,
         @JsonProperty("waits_for") List<String> waitsFor,
         @JsonProperty("caught_up_revision") @Nullable Long caughtUpRevision,
@@ -50,6 +53,7 @@ public record Activity(
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             null,
             List.of(),
             null,
@@ -61,6 +65,7 @@ public record Activity(
     public Activity {
         warnings = Objects.requireNonNullElse(warnings, List.of()); // Workers of earlier releases publish none.
         warnedAt = Objects.requireNonNullElse(warnedAt, List.of());
+        problems = Objects.requireNonNullElse(problems, List.of());
         waitsFor = Objects.requireNonNullElse(waitsFor, List.of());
     }
 
@@ -87,6 +92,7 @@ public record Activity(
                 failures,
                 warnings,
                 warnedAt,
+                problems,
                 trouble,
                 waitsFor,
                 caughtUpRevision,
@@ -117,6 +123,10 @@ public record Activity(
             long produced,
             JobFigures.Dropped dropped) {}
 
+    /** @param problem null from a worker of an earlier release */
     public record Failure(
-            long at, @JsonProperty("worker_id") String workerId, String error) {}
+            long at,
+            @JsonProperty("worker_id") String workerId,
+            String error,
+            @Nullable Problem problem) {}
 }

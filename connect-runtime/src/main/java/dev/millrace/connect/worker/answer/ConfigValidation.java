@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.answer;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings a message for each unknown setting, by name; clients find it as the documentation of that setting. The
  *     notice of stand-ins is under {@code connector.class}.
  * @param mistakes the settings among them that a strict check refuses
+ * @param problem one of the errors as a value, if the plugin tells
  */
 public record ConfigValidation(
         String name,
@@ -20,7 +22,8 @@ public record ConfigValidation(
         List<String> groups,
         List<Setting> configs,
         @JsonIgnore Map<String, String> warnings,
-        @JsonIgnore Set<String> mistakes) {
+        @JsonIgnore Set<String> mistakes,
+        @JsonIgnore @Nullable Problem problem) {
 
     /**
      * A setting.

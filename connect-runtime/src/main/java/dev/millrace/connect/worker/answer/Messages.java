@@ -1,13 +1,12 @@
 package dev.millrace.connect.worker.answer;
 
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Changes each message of an error or warning in an answer. */
-public record Messages(UnaryOperator<String> change) {
-
-    public static final Messages UNCHANGED = new Messages(UnaryOperator.identity());
+/** Changes each message of an error or warning in an answer, both as a text and as a value. */
+public record Messages(UnaryOperator<String> change, UnaryOperator<Problem> changeValue) {
 
     public @Nullable String textOrNull(@Nullable String error) {
         return error == null || error.isEmpty() ? error : change.apply(error);
@@ -42,7 +41,7 @@ public record Messages(UnaryOperator<String> change) {
     public @Nullable Trouble of(@Nullable Trouble trouble) {
         return trouble == null || trouble.state() == Trouble.State.STALLED
                 ? trouble
-                : trouble.withCause(change.apply(trouble.cause()));
+                : trouble.withCause(changeValue.apply(trouble.problem()));
     }
 
     private StatusDetails.Part of(StatusDetails.Part part) {
@@ -65,16 +64,19 @@ public record Messages(UnaryOperator<String> change) {
                 activity.restarts(),
                 activity.nextRestartAt(),
                 activity.blockedSince(),
-                activity.failures().stream()
-                        .map(failure ->
-                                new Activity.Failure(failure.at(), failure.workerId(), change.apply(failure.error())))
-                        .toList(),
+                activity.failures().stream().map(this::of).toList(),
                 activity.warnings().stream().map(change).toList(),
                 activity.warnedAt(),
+                activity.problems().stream().map(changeValue).toList(),
                 of(activity.trouble()),
                 activity.waitsFor(),
                 activity.caughtUpRevision(),
                 activity.job(),
                 activity.mirror());
+    }
+
+    private Activity.Failure of(Activity.Failure failure) {
+        Problem problem = failure.problem() == null ? null : changeValue.apply(failure.problem());
+        return new Activity.Failure(failure.at(), failure.workerId(), change.apply(failure.error()), problem);
     }
 }

@@ -3,6 +3,7 @@ package dev.millrace.connect.worker.answer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,16 @@ public record StatusDetails(
     /** Returns the connector itself, and then its tasks. */
     public Stream<Part> parts() {
         return Stream.concat(Stream.of(connector), tasks.stream());
+    }
+
+    /** Returns the values of all its messages, the present ones first. */
+    public Stream<Problem> problems() {
+        Stream<Problem> present = parts().map(Part::activity)
+                .flatMap(part -> Stream.concat(
+                        Stream.ofNullable(part.trouble()).map(Trouble::problem), part.problems().stream()));
+        Stream<Problem> past = parts().flatMap(part -> part.activity().failures().stream())
+                .flatMap(failure -> Stream.ofNullable(failure.problem()));
+        return Stream.concat(present, past).distinct();
     }
 
     public StatusDetails withLag(@Nullable Long total) {

@@ -1,10 +1,12 @@
 package dev.millrace.connect.worker.answer;
 
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Removes the messages of errors and warnings from answers, since they may quote records. The class of an exception stays. */
+/** Removes the messages of errors and warnings from answers, since they may quote records. The class of an exception and the code of a problem stay. */
 public final class WithoutMessages {
 
     private static final String HIDDEN = "[hidden: the message may quote records, and needs the role administer or the"
@@ -14,7 +16,9 @@ public final class WithoutMessages {
     private static final Pattern EXCEPTION = Pattern.compile(
             "(?:\\A|\\sCaused by: )((?:[a-z][a-z0-9_]*+\\.){1,16}+[A-Z][\\w$]{0,80}(?:Exception|Error))(?=:|\\s|\\z)");
 
-    private static final Messages HIDING = new Messages(WithoutMessages::text);
+    private static final Messages HIDING = new Messages(
+            WithoutMessages::text,
+            problem -> new Problem(problem.code(), null, problem.isWarning(), Text.of(text(problem.toString()))));
 
     private WithoutMessages() {}
 

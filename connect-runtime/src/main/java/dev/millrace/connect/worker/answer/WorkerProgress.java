@@ -2,6 +2,7 @@ package dev.millrace.connect.worker.answer;
 
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,9 +32,9 @@ public record WorkerProgress(
             ConnectorType type,
             RunState state,
             boolean settled,
-            @Nullable String error,
+            @Nullable Problem error,
             Counts counts,
-            List<String> warnings,
+            List<Problem> warnings,
             Set<String> declaredTopics,
             long remaining,
             @Nullable Trouble trouble,
@@ -84,7 +85,7 @@ public record WorkerProgress(
             long uncommitted,
             boolean idle,
             boolean atEnd,
-            @Nullable String error) {}
+            @Nullable Problem error) {}
 
     /**
      * The counters of a sink task.
@@ -105,7 +106,7 @@ public record WorkerProgress(
             long failed,
             long deadLettered,
             boolean idle,
-            @Nullable String error) {}
+            @Nullable Problem error) {}
 
     /**
      * An instance of a job.
@@ -116,7 +117,7 @@ public record WorkerProgress(
             TaskId id,
             RunState state,
             JobFigures figures,
-            @Nullable String error) {}
+            @Nullable Problem error) {}
 
     /** Returns whether all source connectors are settled and all their tasks are idle. */
     public boolean sourcesAreIdle() {

@@ -43,7 +43,13 @@ public final class ValidationSecrets {
                     new Value(value.name(), text, value.recommendedValues(), errors, value.visible())));
         }
         return new ConfigValidation(
-                result.name(), result.errorCount(), result.groups(), settings, result.warnings(), result.mistakes());
+                result.name(),
+                result.errorCount(),
+                result.groups(),
+                settings,
+                result.warnings(),
+                result.mistakes(),
+                result.problem());
     }
 
     private static boolean isDefault(Setting setting, String text) {

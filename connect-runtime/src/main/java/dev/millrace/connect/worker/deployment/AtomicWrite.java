@@ -3,7 +3,7 @@ package dev.millrace.connect.worker.deployment;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.Change.Outcome;
 import dev.millrace.connect.deploy.ConnectCluster.Deployed;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.WriteResult;
@@ -20,7 +20,7 @@ final class AtomicWrite {
     private final InventoryStore store;
     private final InstantSource clock;
     private final Cause cause;
-    private List<Problem> conflicts = List.of();
+    private List<Diagnostic> conflicts = List.of();
 
     AtomicWrite(InventoryStore store, InstantSource clock, Cause cause) {
         this.store = store;
@@ -34,10 +34,12 @@ final class AtomicWrite {
             return WriteResult.of(changes, conflicts.isEmpty() ? Outcome.APPLIED : Outcome.NOT_APPLIED, conflicts);
         } catch (IndeterminateWriteException e) {
             return WriteResult.of(
-                    changes, Outcome.UNKNOWN, List.of(Problem.failure("", "either all changes or none were made", e)));
+                    changes,
+                    Outcome.UNKNOWN,
+                    List.of(Diagnostic.failure("", "either all changes or none were made", e)));
         } catch (RuntimeException e) {
             return WriteResult.of(
-                    changes, Outcome.NOT_APPLIED, List.of(Problem.failure("", "no connector was changed", e)));
+                    changes, Outcome.NOT_APPLIED, List.of(Diagnostic.failure("", "no connector was changed", e)));
         }
     }
 

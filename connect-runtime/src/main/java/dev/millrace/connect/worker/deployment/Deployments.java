@@ -8,8 +8,8 @@ import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.deploy.Deployment;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.PartitionRange;
-import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.deploy.history.ConnectorHistory;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
@@ -105,12 +105,12 @@ public final class Deployments {
     private ApplyReport withUnfinished(Supplier<ApplyReport> rollout) {
         Map<String, Suspended> marks = worker.worker().storage().plan().image().suspended();
         ApplyReport report = rollout.get();
-        List<Problem> problems = new ArrayList<>(report.problems());
+        List<Diagnostic> problems = new ArrayList<>(report.problems());
         for (Change change : report.changes()) {
             Suspended mark = marks.get(change.connector());
             if (mark != null) {
                 problems.add(
-                        Problem.warning(
+                        Diagnostic.warning(
                                 change.connector(),
                                 change.action() != Change.Action.DELETE
                                         ? mark.reason()

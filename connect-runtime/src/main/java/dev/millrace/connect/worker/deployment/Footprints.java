@@ -1,7 +1,7 @@
 package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.deploy.ClaimRules;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.TopicKind;
 import dev.millrace.connect.deploy.history.Footprint;
@@ -127,10 +127,10 @@ public final class Footprints implements AutoCloseable {
     }
 
     /** Stores the footprints that a rollout is about to leave. The first connector's has the created topics. */
-    void before(List<Step> steps, List<String> created, Consumer<Problem> warnings) {
+    void before(List<Step> steps, List<String> created, Consumer<Diagnostic> warnings) {
         for (Step step : steps) {
             if (stored(step.connector()).stage() == Stage.PURGING) {
-                warnings.accept(Problem.warning(
+                warnings.accept(Diagnostic.warning(
                         step.connector(),
                         "its purge has not finished, so it continues with a part of its data: to begin from nothing, run millrace delete "
                                 + Objects.requireNonNullElse(step.deployment(), step.connector())

@@ -2,7 +2,7 @@ package dev.millrace.connect.worker.deployment;
 
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ClaimRules;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Repair;
 import dev.millrace.connect.deploy.StaleOffsets;
 import dev.millrace.connect.deploy.Step;
@@ -47,7 +47,7 @@ final class Repairs implements Repair.Finder {
     }
 
     @Override
-    public List<Repair> find(List<Step> steps, Consumer<Problem> problems) {
+    public List<Repair> find(List<Step> steps, Consumer<Diagnostic> problems) {
         // A claim of one topic that the request does not declare means that its client looks after the topics.
         List<ApplyRequest.Wanted> writers = request.connectors().stream()
                 .filter(wanted -> !wanted.claims().isEmpty()
@@ -62,7 +62,7 @@ final class Repairs implements Repair.Finder {
                 !declared.containsKey(topic) && writerOf(topic, writers).isEmpty());
         Map<String, TopicKindClient.Settings> settings = kinds.settings(
                 existing,
-                (topic, e) -> problems.accept(Problem.warning(
+                (topic, e) -> problems.accept(Diagnostic.warning(
                         "", "topic " + topic + " may lose records before they are read: " + e.getMessage())));
         List<Repair> repairs = new ArrayList<>();
         for (Step step : steps) {
@@ -91,11 +91,11 @@ final class Repairs implements Repair.Finder {
         return writerOf(topic, writers).flatMap(source -> TopicKindClient.createdBy(source.config(), topic));
     }
 
-    private TopicKind resolved(String topic, TopicKind kind, Consumer<Problem> problems) {
+    private TopicKind resolved(String topic, TopicKind kind, Consumer<Diagnostic> problems) {
         try {
             return kinds.resolve(topic, kind);
         } catch (KafkaException e) {
-            problems.accept(Problem.warning("", "the keys of topic " + topic + " are not known: " + e.getMessage()));
+            problems.accept(Diagnostic.warning("", "the keys of topic " + topic + " are not known: " + e.getMessage()));
             return kind;
         }
     }
@@ -111,7 +111,7 @@ final class Repairs implements Repair.Finder {
             List<String> claims,
             Set<String> existing,
             Map<String, TopicKindClient.Settings> settings,
-            Consumer<Problem> problems) {
+            Consumer<Diagnostic> problems) {
         Set<String> established = existing.stream()
                 .filter(topic -> ClaimRules.covers(claims, topic))
                 .collect(Collectors.toSet());
@@ -141,7 +141,7 @@ final class Repairs implements Repair.Finder {
                 ? "all its input"
                 : tables.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                         + (tables.size() > NAMED_MAX ? " and " + (tables.size() - NAMED_MAX) + " more" : "");
-        problems.accept(Problem.warning(
+        problems.accept(Diagnostic.warning(
                 source.connector(),
                 "the topic that had its rows is gone, so it reads " + what + " again: a target without keys, or a job"
                         + " that has kept its state, gets those rows a second time"));

@@ -4,8 +4,8 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.FormerClaims;
-import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.StepwiseWrite;
@@ -83,12 +83,12 @@ final class WorkerCluster implements ConnectCluster {
     }
 
     @Override
-    public List<Problem> validate(String name, Map<String, String> config) {
+    public List<Diagnostic> validate(String name, Map<String, String> config) {
         return ConnectorCheck.problems(name, () -> worker.validate(config));
     }
 
     @Override
-    public List<Problem> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
+    public List<Diagnostic> checkTables(Map<String, Map<String, String>> configs, Predicate<String> isNew) {
         return worker.tableCheck().problems(configs, isNew);
     }
 
@@ -128,21 +128,21 @@ final class WorkerCluster implements ConnectCluster {
     }
 
     @Override
-    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> declared, Consumer<Problem> problems) {
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> declared, Consumer<Diagnostic> problems) {
         if (declared.isEmpty()) {
             return List.of();
         }
         List<ApplyRequest.Topic> missing =
-                topics.missing(declared, error -> problems.accept(Problem.error("", "", error)));
+                topics.missing(declared, error -> problems.accept(Diagnostic.error("", "", error)));
         declared.stream()
                 .filter(wanted -> !missing.contains(wanted))
                 .flatMap(existing -> topics.differences(existing).stream())
-                .forEach(difference -> problems.accept(Problem.warning("", difference)));
+                .forEach(difference -> problems.accept(Diagnostic.warning("", difference)));
         return missing;
     }
 
     @Override
-    public void noteFootprints(List<Step> steps, List<ApplyRequest.Topic> missing, Consumer<Problem> warnings) {
+    public void noteFootprints(List<Step> steps, List<ApplyRequest.Topic> missing, Consumer<Diagnostic> warnings) {
         if (store.hasHistory() && !steps.isEmpty()) {
             new Footprints(worker, store)
                     .before(
@@ -159,7 +159,7 @@ final class WorkerCluster implements ConnectCluster {
 
     @Override
     public WriteResult write(List<Step> changes, Cause cause, Supplier<Recheck> recheck) {
-        List<Problem> problems = new ArrayList<>();
+        List<Diagnostic> problems = new ArrayList<>();
         WriteResult result;
         try (var mirrors = new MirrorRelease(worker, problems::add)) {
             changes.forEach(step -> mirrors.before(

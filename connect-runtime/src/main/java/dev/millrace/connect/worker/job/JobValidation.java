@@ -52,7 +52,8 @@ public final class JobValidation {
                 List.copyOf(definition.groups()),
                 SettingAnswers.settings(definition.configKeys(), values),
                 Map.of(),
-                Set.of());
+                Set.of(),
+                null);
     }
 
     /** Returns the error of a config whose code the check refuses, by its setting. */

@@ -5,15 +5,12 @@ import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.connect.task.RowName;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.rows.connect.TableDescription;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +27,13 @@ public record RefusedRows(ConnectWorker worker, String sink) {
 
     /** Returns the positions that the sink's status names. */
     public List<RecordPosition> positions() {
-        Set<RecordPosition> found = new LinkedHashSet<>();
-        var messages = new Messages(message -> {
-            RecordPosition.in(message).ifPresent(found::add);
-            return message;
-        });
-        messages.of(worker.status(sink));
-        messages.of(worker.views().measuredDetails(sink));
-        return found.stream().limit(ROWS_MAX).toList();
+        return worker.views()
+                .measuredDetails(sink)
+                .problems()
+                .flatMap(RecordPosition::in)
+                .distinct()
+                .limit(ROWS_MAX)
+                .toList();
     }
 
     /** Returns the name of each row that can be read, by the text of its position. */

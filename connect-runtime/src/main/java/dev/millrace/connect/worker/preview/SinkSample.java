@@ -5,6 +5,8 @@ import dev.millrace.connect.worker.OwnTopics;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /** Reads committed records of a sink's topics, outside its consumer group. */
 final class SinkSample {
@@ -33,15 +34,16 @@ final class SinkSample {
         try (var reader = BoundedReader.of(settings)) {
             List<TopicPartition> partitions = reader.partitions(OwnTopics.ofSink(config), timeout);
             if (partitions.isEmpty()) {
-                throw new ConnectException("no topic matches '"
-                        + config.getOrDefault(ConnectorDefinition.TOPICS, "").trim()
-                        + config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "")
-                                .trim() + "': check topics or topics.regex");
+                throw Code.MISSING_TABLE.error(
+                        "no topic matches '{}{}': check topics or {topics.regex}",
+                        config.getOrDefault(ConnectorDefinition.TOPICS, "").trim(),
+                        config.getOrDefault(ConnectorDefinition.TOPICS_REGEX, "")
+                                .trim());
             }
             for (TopicPartition partition : partitions) {
                 if (hasSecrets.test(partition.topic())) {
-                    throw new ConnectException(
-                            "topic " + partition.topic() + " holds secrets: leave it out of topics and topics.regex");
+                    throw Code.ACCESS_DENIED.error(
+                            "topic {} holds secrets: leave it out of topics and {topics.regex}", partition.topic());
                 }
             }
             reader.read(partitions, Map.of(), record -> {
@@ -49,10 +51,12 @@ final class SinkSample {
                 return records.size() < count;
             });
         } catch (TimeoutException e) {
-            throw new ConnectException(
-                    "no broker answers at " + settings.get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG)
-                            + "; start one, or set --bootstrap-servers",
-                    e);
+            throw Code.UNREACHABLE
+                    .of(
+                            "no broker answers at {}; start one{}",
+                            settings.get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG),
+                            Term.of(Term.Kind.OPTION_ADVICE, ", or set --bootstrap-servers", ""))
+                    .toException(e);
         }
         return records;
     }

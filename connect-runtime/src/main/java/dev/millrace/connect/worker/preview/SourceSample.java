@@ -6,6 +6,8 @@ import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 final class SourceSample {
 
     private static final long STOP_MS = 2_000;
+    private static final Term RAISE_TIMEOUT = Term.of(Term.Kind.OPTION_ADVICE, ", or raise --timeout", "");
 
     /** A pause of this length after the first records ends the sample. */
     private static final Duration QUIET = Duration.ofSeconds(3);
@@ -83,12 +86,14 @@ final class SourceSample {
             throw new ConnectException("interrupted", e);
         }
         if (!started) {
-            throw new ConnectException(
-                    "no task has started within " + timeout.toSeconds() + " s: check the source, or raise --timeout");
+            throw Code.UNREACHABLE.error(
+                    "no task has started within {} s: check the source{}", timeout.toSeconds(), RAISE_TIMEOUT);
         }
         if (records.isEmpty() && !empty) {
-            throw new ConnectException("the source has neither returned a record nor reached its end within "
-                    + timeout.toSeconds() + " s: check that its system is reachable, or raise --timeout");
+            throw Code.UNREACHABLE.error(
+                    "the source has neither returned a record nor reached its end within {} s: check that its system is reachable{}",
+                    timeout.toSeconds(),
+                    RAISE_TIMEOUT);
         }
         List<SourceRecord> first = records.stream().limit(count).toList();
         return new Sample(

@@ -21,8 +21,9 @@ public final class ActivityStore implements StorageLog.Reader {
     public static final Map<String, String> TOPIC_SETTINGS =
             Map.of(TopicConfig.SEGMENT_BYTES_CONFIG, Integer.toString(4 << 20));
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
 
     private final @Nullable String topic;
     private final Map<WorkId, Activity> activities = new ConcurrentHashMap<>();

@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.storage.ActivityStore;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ final class ActivityTracker {
     private static final long BLOCKED_MS_MIN = 10_000;
     private static final int FAILURES_MAX = 10;
     private static final int ERROR_LENGTH_MAX = 500;
+
+    /** An error with terms is written for users, and has its remedy at the end. */
+    private static final int OWN_ERROR_LENGTH_MAX = 2_000;
 
     /** Warnings this close to a failure are about it, and end with the run. */
     private static final long LAST_WORDS_MS = 2_000;
@@ -39,6 +44,7 @@ final class ActivityTracker {
     private final Map<String, Long> warnedAt = new HashMap<>();
     private @Nullable PluginThread watched;
     private Activity.Flow flow;
+    private @Nullable Problem lastError;
     private @Nullable TaskCounters sampled;
     private long sampledAtMs;
     private long handled;
@@ -60,7 +66,8 @@ final class ActivityTracker {
     }
 
     void onFailure(Throwable failure, String workerId, long nowMs) {
-        failures.add(new Activity.Failure(nowMs, workerId, shown(failure.toString())));
+        String error = shown(Problem.from(failure, failure.toString())).toString();
+        failures.add(new Activity.Failure(nowMs, workerId, error, shown(Problem.from(failure))));
         if (failures.size() > FAILURES_MAX) {
             failures.remove();
         }
@@ -73,11 +80,12 @@ final class ActivityTracker {
         }
         watched = run.thread();
         Trouble trouble = health.look(run.thread(), nowMs);
-        List<String> warnings = new ArrayList<>(run.thread().warnings());
+        List<Problem> problems = new ArrayList<>(run.thread().warnings());
         MirrorFigures figures = mirror(run.thread(), trouble, nowMs);
         if (figures != null) {
-            figures.warning().ifPresent(warnings::add);
+            figures.warning().ifPresent(problems::add);
         }
+        List<String> warnings = problems.stream().map(Problem::toString).toList();
         warnedAt.keySet().retainAll(Set.copyOf(warnings));
         List<String> waitsFor = List.of();
         JobFigures job = null;
@@ -91,6 +99,8 @@ final class ActivityTracker {
                 caughtUpRevision = task.plan().tasksRevision();
             }
         }
+        Optional.ofNullable(lastError).ifPresent(error -> problems.add(0, error));
+        Optional.ofNullable(run.thread().failure()).ifPresent(error -> problems.add(0, shown(Problem.from(error))));
         long busySinceMs = run.thread().busySinceMs();
         return new Activity(
                 run.thread().state(),
@@ -104,6 +114,7 @@ final class ActivityTracker {
                 warnings.stream()
                         .map(warning -> warnedAt.computeIfAbsent(warning, first -> nowMs))
                         .toList(),
+                problems.stream().distinct().toList(),
                 trouble,
                 waitsFor,
                 caughtUpRevision,
@@ -139,7 +150,10 @@ final class ActivityTracker {
             long nowHandled =
                     (job == null ? counters.out() : job.steps()) + counters.skipped() + counters.deadLettered();
             long lag = job == null ? counters.lag() : Objects.requireNonNullElse(job.lag(), -1L);
-            String error = health.isClear() ? counters.lastRecordError() : counters.lastError();
+            Problem error = health.isClear() ? counters.lastRecordError() : counters.lastError();
+            if (error != null || health.isClear()) {
+                lastError = error == null ? null : shown(error);
+            }
             String earlier = health.isClear() ? null : flow.lastError();
             flow = new Activity.Flow(
                     records,
@@ -147,14 +161,14 @@ final class ActivityTracker {
                     job == null ? counters.failed() + counters.malformed() : job.failed(),
                     lag < 0 ? null : lag,
                     nowHandled > handled ? Long.valueOf(nowMs) : flow.lastProgressAt(),
-                    error == null ? earlier : shown(error));
+                    lastError == null ? earlier : lastError.toString());
             handled = nowHandled;
             sampledAtMs = nowMs;
         }
     }
 
-    private String shown(String error) {
-        String hidden = hideSecrets.apply(error);
-        return hidden.substring(0, Math.min(hidden.length(), ERROR_LENGTH_MAX));
+    private Problem shown(Problem error) {
+        int lengthMax = error.text().terms().size() > 1 ? OWN_ERROR_LENGTH_MAX : ERROR_LENGTH_MAX;
+        return error.hide(hideSecrets).edit(text -> text.substring(0, Math.min(text.length(), lengthMax)));
     }
 }

@@ -9,6 +9,8 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +115,7 @@ public final class ConnectorThread extends PluginThread {
         Plugin plugin = host.plugin(plan.config());
         host.standInNotice(plan.config()).ifPresent(notice -> {
             LOG.warn("connector={} {}", plan.name(), notice);
-            addWarning(LOG.getName(), notice, null);
+            onWarning(LOG.getName(), Problem.of(Code.OTHER, notice), null);
         });
         try (ContextClassLoader ignored = ContextClassLoader.use(plugin.loader())) {
             Connector connector = plugin.newInstance(Connector.class);

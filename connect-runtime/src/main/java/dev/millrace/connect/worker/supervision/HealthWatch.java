@@ -8,6 +8,7 @@ import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -27,13 +28,13 @@ final class HealthWatch {
     private static final int CAUSES_MAX = 20;
 
     private final HealthState health;
-    private final UnaryOperator<String> shown;
+    private final UnaryOperator<Problem> shown;
 
     /** The errors of the present trouble. */
     private final Set<String> causes = new HashSet<>();
 
     /** @param shown makes an error fit for the status */
-    HealthWatch(@Nullable Trouble inherited, UnaryOperator<String> shown) {
+    HealthWatch(@Nullable Trouble inherited, UnaryOperator<Problem> shown) {
         this.health = new HealthState(inherited);
         this.shown = shown;
     }
@@ -65,12 +66,12 @@ final class HealthWatch {
     private Symptoms symptoms(PluginThread thread, long nowMs) {
         Vitals vitals = thread.vitals();
         Throwable failure = thread.failure();
-        String setback = noted(vitals.takeSetback());
+        Problem setback = noted(vitals.takeSetback());
         Evidence evidence = thread instanceof ConnectorThread && thread.state() == RunState.RUNNING
                 ? Evidence.REACHED
                 : vitals.evidence();
         return new Symptoms(
-                noted(failure == null ? null : Failures.reason(failure)),
+                noted(failure == null ? null : Failures.problem(failure)),
                 thread.isResting(),
                 noted(vitals.outage()),
                 evidence == Evidence.PASSED ? null : setback,
@@ -78,10 +79,10 @@ final class HealthWatch {
                 evidence);
     }
 
-    private @Nullable String noted(@Nullable String error) {
-        String cause = error == null ? null : shown.apply(error.replaceAll("\\s*\\R\\s*", " "));
+    private @Nullable Problem noted(@Nullable Problem error) {
+        Problem cause = error == null ? null : shown.apply(error.edit(Failures::oneLine));
         if (cause != null && causes.size() < CAUSES_MAX) {
-            causes.add(cause);
+            causes.add(cause.toString());
         }
         return cause;
     }

@@ -14,6 +14,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -140,11 +141,11 @@ public record LocalProgress(
                 ledger.compared());
     }
 
-    private List<String> warnings(ConnectorPlan plan, ConnectorType type, ConnectorLedger ledger) {
-        Stream<String> further = type == ConnectorType.JOB
+    private List<Problem> warnings(ConnectorPlan plan, ConnectorType type, ConnectorLedger ledger) {
+        Stream<Problem> further = type == ConnectorType.JOB
                 ? tasksOf(plan.name()).flatMap(task -> task.warnings().stream())
                 : Stream.ofNullable(statuses.mirror(plan.name())).flatMap(mirror -> mirror.warning().stream());
-        return Stream.concat(ledger.warnings().lines().stream(), further)
+        return Stream.concat(ledger.warnings().all().stream(), further)
                 .distinct()
                 .toList();
     }
@@ -205,13 +206,13 @@ public record LocalProgress(
         return run != null && run.thread().work().equals(work) && run.thread().state() != RunState.UNASSIGNED;
     }
 
-    private @Nullable String error(Supervisor run) {
+    private @Nullable Problem error(Supervisor run) {
         Throwable failure = run.thread().failure();
         if (failure != null) {
-            return hideSecrets.apply(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+            return Problem.from(failure).hide(hideSecrets);
         }
-        String skipped =
+        Problem skipped =
                 run.thread() instanceof TaskThread task ? task.counters().lastError() : null;
-        return skipped == null ? null : hideSecrets.apply(skipped);
+        return skipped == null ? null : skipped.hide(hideSecrets);
     }
 }

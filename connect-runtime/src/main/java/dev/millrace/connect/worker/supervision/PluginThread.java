@@ -8,6 +8,8 @@ import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.connect.task.Warnings;
 import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -15,13 +17,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The thread of a connector or task. Only this thread waits for the plugin; others make requests and read its state. */
-public abstract class PluginThread {
+public abstract class PluginThread implements WarningCapture.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(PluginThread.class);
 
     /** The result of {@link #busySinceMs} while the thread waits for work. */
@@ -70,7 +71,7 @@ public abstract class PluginThread {
 
     private void run(Supplier<@Nullable String> askVersion) {
         try {
-            WarningCapture.begin(this::addWarning);
+            WarningCapture.begin(this);
             version = askVersion.get();
             runPlugin();
         } catch (Throwable e) { // Plugins may throw anything. The worker continues, and the status has the error.
@@ -86,9 +87,16 @@ public abstract class PluginThread {
     }
 
     /** Shows a warning in the status, and in the summary of a run. */
-    final void addWarning(String logger, String line, @Nullable Throwable thrown) {
-        warnings.add(logger, line, thrown);
-        ledger.warnings().add(logger, line, thrown);
+    @Override
+    public final void onWarning(String logger, Problem warning, @Nullable Throwable thrown) {
+        warnings.add(logger, warning, thrown);
+        ledger.warnings().add(logger, warning, thrown);
+    }
+
+    @Override
+    public final void onWithdrawn(Problem warning) {
+        warnings.withdraw(warning);
+        ledger.warnings().withdraw(warning);
     }
 
     /** Keeps warnings of the run whose failure has led to this one: they may tell of lost records. */
@@ -129,11 +137,12 @@ public abstract class PluginThread {
     }
 
     private static Throwable outOfMemory(Throwable error, Throwable cause) {
-        return new ConnectException(
-                "out of memory (" + error.getMessage() + ") with a heap of "
-                        + (Runtime.getRuntime().maxMemory() >> 20)
-                        + " MB: give the process more with MILLRACE_HEAP, or the connector smaller batches",
-                cause);
+        return Code.OUT_OF_MEMORY
+                .of(
+                        "out of memory ({}) with a heap of {} MB: give the process more with MILLRACE_HEAP, or the connector smaller batches",
+                        error.getMessage(),
+                        Runtime.getRuntime().maxMemory() >> 20)
+                .toException(cause);
     }
 
     final synchronized void change(RunState next) {
@@ -193,8 +202,8 @@ public abstract class PluginThread {
     }
 
     /** Returns the warnings that the plugins have logged since the thread's start. */
-    List<String> warnings() {
-        return warnings.lines();
+    List<Problem> warnings() {
+        return warnings.all();
     }
 
     final @Nullable String version() {

@@ -11,6 +11,8 @@ import dev.millrace.connect.task.TaskCounters;
 import dev.millrace.connect.task.WorkerTask;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
@@ -88,8 +90,10 @@ public final class TaskThread extends PluginThread implements TaskClock {
     }
 
     @Override
-    List<String> warnings() {
-        return Stream.concat(super.warnings().stream(), ownWarnings.get().stream())
+    List<Problem> warnings() {
+        return Stream.concat(
+                        super.warnings().stream(), ownWarnings.get().stream().map(line -> Problem.of(Code.OTHER, line)
+                                .asWarning()))
                 .toList();
     }
 

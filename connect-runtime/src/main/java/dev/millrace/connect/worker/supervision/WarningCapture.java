@@ -2,6 +2,9 @@ package dev.millrace.connect.worker.supervision;
 
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.task.Failures;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.List;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
@@ -12,7 +15,7 @@ import java.util.logging.SimpleFormatter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the warnings and errors that plugins log to the owner of the logging thread, each as one line without secrets. A
+ * Passes the warnings and errors that plugins log or raise to the owner of the logging thread, each as one line without secrets. A
  * thread belongs to the owner of the thread that has created it. Thread-safe.
  */
 public final class WarningCapture extends Handler {
@@ -30,11 +33,16 @@ public final class WarningCapture extends Handler {
             "dev.millrace.connect.task.",
             "dev.millrace.connect.worker.");
 
-    private static final InheritableThreadLocal<@Nullable Owner> OWNER = new InheritableThreadLocal<>();
-
     /** Receives the warnings of a thread. Must not block. */
-    public interface Owner {
-        void onWarning(String logger, String line, @Nullable Throwable thrown);
+    public interface Owner extends WarningListener {
+        void onWarning(String logger, Problem warning, @Nullable Throwable thrown);
+
+        /** The line in the log arrives here too, as a repetition. */
+        @Override
+        default void onRaised(Problem warning, org.slf4j.Logger log) {
+            onWarning(log.getName(), shown(warning), null);
+            log.warn("{}", warning);
+        }
     }
 
     private final Formatter messages = new SimpleFormatter();
@@ -49,11 +57,11 @@ public final class WarningCapture extends Handler {
                 root.addHandler(INSTANCE);
             }
         }
-        OWNER.set(owner);
+        WarningListener.OF_THREAD.set(owner);
     }
 
     public static void end() {
-        OWNER.remove();
+        WarningListener.OF_THREAD.remove();
     }
 
     @Override
@@ -61,20 +69,19 @@ public final class WarningCapture extends Handler {
         if (record.getLevel().intValue() < Level.WARNING.intValue()) {
             return;
         }
-        Owner owner = OWNER.get();
+
         String logger = String.valueOf(record.getLoggerName());
-        if (owner == null || NO_PLUGINS.stream().anyMatch(logger::startsWith)) {
+        if (!(WarningListener.OF_THREAD.get() instanceof Owner owner)
+                || NO_PLUGINS.stream().anyMatch(logger::startsWith)) {
             return;
         }
         Throwable thrown = record.getThrown();
         String text = messages.formatMessage(record) + (thrown == null ? "" : ": " + Failures.reason(thrown));
-        owner.onWarning(
-                logger,
-                KnownSecrets.OF_PROCESS
-                        .hide(text)
-                        .replaceAll("\\s*\\R\\s*", " ")
-                        .strip(),
-                thrown);
+        owner.onWarning(logger, shown(Problem.of(Code.OTHER, text)), thrown);
+    }
+
+    private static Problem shown(Problem warning) {
+        return warning.hide(KnownSecrets.OF_PROCESS::hide).edit(Failures::oneLine);
     }
 
     @Override

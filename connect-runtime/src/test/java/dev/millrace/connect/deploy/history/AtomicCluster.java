@@ -4,8 +4,8 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectCluster;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.FormerClaims;
-import dev.millrace.connect.deploy.Problem;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.WriteResult;
@@ -111,12 +111,12 @@ public final class AtomicCluster implements ConnectCluster, ConfigForms {
     }
 
     @Override
-    public List<Problem> validate(String name, Map<String, String> config) {
+    public List<Diagnostic> validate(String name, Map<String, String> config) {
         return List.of();
     }
 
     @Override
-    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems) {
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Diagnostic> problems) {
         return List.of();
     }
 

@@ -7,7 +7,7 @@ import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
 import dev.millrace.connect.deploy.Change;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.plan.TargetState;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ class RollbackTest {
             assertThat(present()).isEqualTo("a=2 c=1 d=2");
             assertThat(restore(3).problems())
                     .singleElement()
-                    .extracting(Problem::message)
+                    .extracting(Diagnostic::message)
                     .asString()
                     .contains("without parts");
             restore(null);
@@ -132,7 +132,7 @@ class RollbackTest {
             assertThat(rollouts()).endsWith("3 APPLY [DELETE c]");
             assertThat(restore(1).problems())
                     .singleElement()
-                    .extracting(Problem::message)
+                    .extracting(Diagnostic::message)
                     .asString()
                     .contains("deployment other");
             assertThat(present()).isEqualTo("a=2 c=1 d=2");
@@ -146,7 +146,7 @@ class RollbackTest {
 
             assertThat(restore(1).problems())
                     .singleElement()
-                    .extracting(Problem::message)
+                    .extracting(Diagnostic::message)
                     .asString()
                     .contains("has left the history");
         }
@@ -177,7 +177,7 @@ class RollbackTest {
 
             assertThat(apply("shop", "a=2 b=1", Flag.PRUNE).problems())
                     .singleElement()
-                    .extracting(Problem::message)
+                    .extracting(Diagnostic::message)
                     .asString()
                     .contains("has changed " + changed + " meanwhile");
             assertThat(present()).isEqualTo(winner);

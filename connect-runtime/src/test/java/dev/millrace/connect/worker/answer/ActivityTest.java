@@ -3,6 +3,11 @@ package dev.millrace.connect.worker.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.json.LenientJson;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,6 +20,7 @@ class ActivityTest {
             0,
             null,
             null,
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -40,5 +46,22 @@ class ActivityTest {
                         .readValue("{\"state\": \"RUNNING\", \"failures\": []}", Activity.class)
                         .warnings())
                 .isEmpty();
+    }
+
+    @Test
+    void a_trouble_keeps_its_problem_as_json() {
+        Problem problem = Code.BAD_ROW.of("{}: no key; set {pk.mode=none}", Term.row("t", 1, 2));
+        var trouble = new Trouble(Trouble.State.FAILED, problem, 7);
+
+        assertThat(LenientJson.read(LenientJson.bytes(trouble), Trouble.class)).isEqualTo(trouble);
+        assertThat(LenientJson.JSON.valueToTree(problem).toString())
+                .contains("\"remedy\":\"set pk.mode=none\"", "\"transient\":false");
+    }
+
+    @Test
+    void a_trouble_of_an_earlier_release_has_the_general_code() {
+        assertThat(LenientJson.read("{\"state\": \"FAILED\", \"cause\": \"down\", \"since\": 7}", Trouble.class)
+                        .problem())
+                .isEqualTo(Problem.of(Code.OTHER, "down"));
     }
 }

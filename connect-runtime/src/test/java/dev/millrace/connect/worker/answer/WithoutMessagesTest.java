@@ -2,7 +2,11 @@ package dev.millrace.connect.worker.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +51,8 @@ class WithoutMessagesTest {
 
     @Test
     void leaves_no_message_in_the_details_of_a_status() {
-        var trouble = new Trouble(Trouble.State.RETRYING, TRACE, 1);
+        Problem problem = Problem.of(Code.BAD_ROW, TRACE, Term.column(RECORD));
+        var trouble = new Trouble(Trouble.State.RETRYING, problem, 1);
         var activity = new Activity(
                 RunState.FAILED,
                 1,
@@ -55,9 +60,10 @@ class WithoutMessagesTest {
                 0,
                 null,
                 null,
-                List.of(new Activity.Failure(1, "w:1", TRACE)),
+                List.of(new Activity.Failure(1, "w:1", TRACE, problem)),
                 List.of("Rounded " + RECORD),
                 List.of(1L),
+                List.of(problem),
                 trouble,
                 List.of(),
                 null,
@@ -69,6 +75,9 @@ class WithoutMessagesTest {
                 new StatusDetails("sink", ConnectorType.SINK, true, part, List.of(part), null, trouble));
 
         assertThat(shown.toString()).doesNotContain(RECORD);
+        assertThat(new ObjectMapper().valueToTree(shown).toString())
+                .doesNotContain(RECORD)
+                .contains("BAD_ROW");
         assertThat(shown.records()).isEqualTo(77);
     }
 }

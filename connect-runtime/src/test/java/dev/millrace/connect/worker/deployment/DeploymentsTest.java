@@ -11,7 +11,7 @@ import dev.millrace.connect.deploy.ApplyRequest.Flag;
 import dev.millrace.connect.deploy.ApplyRequest.Wanted;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.Deployment;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.history.DeploymentHistory;
 import dev.millrace.connect.deploy.history.Rollback;
 import dev.millrace.connect.doubles.MemorySinkConnector;
@@ -247,7 +247,7 @@ class DeploymentsTest {
 
         assertThat(late.problems())
                 .singleElement()
-                .extracting(Problem::message)
+                .extracting(Diagnostic::message)
                 .asString()
                 .contains("meanwhile");
         assertThat(late.changes()).extracting(Change::outcome).containsOnly(Change.Outcome.NOT_APPLIED);
@@ -301,7 +301,7 @@ class DeploymentsTest {
 
         assertThat(claim("heir", "handed-on").problems())
                 .singleElement()
-                .extracting(Problem::message)
+                .extracting(Diagnostic::message)
                 .asString()
                 .contains("the records of pipeline filling");
     }

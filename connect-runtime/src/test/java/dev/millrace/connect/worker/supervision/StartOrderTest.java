@@ -55,6 +55,7 @@ class StartOrderTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         null,
                         List.of(),
                         revision,

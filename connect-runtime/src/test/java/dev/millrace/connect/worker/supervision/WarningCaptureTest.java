@@ -20,7 +20,7 @@ class WarningCaptureTest {
 
     @BeforeEach
     void begin() {
-        WarningCapture.begin((logger, line, thrown) -> lines.add(line));
+        WarningCapture.begin((logger, line, thrown) -> lines.add(line.toString()));
     }
 
     @AfterEach

@@ -209,7 +209,11 @@ class SinkIndexesTest {
         send(method, block, "");
         start();
         task.put(List.of(record(0, "a", Map.of("n", 0.5))));
-        await().until(() -> ((Contact.Owner) task).contact().outage().startsWith("Elasticsearch takes no documents"));
+        await().until(() -> ((Contact.Owner) task)
+                .contact()
+                .outage()
+                .filter(problem -> problem.toString().startsWith("Elasticsearch takes no documents"))
+                .isPresent());
         assertThat(committed(task, 1)).isZero();
         send(method, release, body);
         awaitCommitted(task, 1);

@@ -215,8 +215,7 @@ class PostgresSinkTest extends SinkSuite {
         assertThatThrownBy(() -> sink.start(
                                 tolerant, "insert.mode", "upsert", "pk.mode", "record_value", "pk.fields", "id")
                         .put(List.of(order(0, 1, "axe", 2))))
-                .hasMessageContaining(
-                        "the table has no primary key or unique constraint on just the columns of pk.fields");
+                .hasMessageContaining("the table has no primary key or unique constraint on just the key's columns");
     }
 
     @Test

@@ -2,12 +2,12 @@ package dev.millrace.connector.support;
 
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
-import dev.millrace.rows.contract.problem.ProblemException;
 import dev.millrace.rows.contract.problem.Term;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 
 /** A record that a sink can't write. The reason is a part for {@link Text#of}. */
 public record RefusedRecord(SinkRecord record, Object reason) {
@@ -17,9 +17,9 @@ public record RefusedRecord(SinkRecord record, Object reason) {
     }
 
     /** Returns when the worker has the record, so that its offset may be committed. */
-    public void reportTo(ErrantRecordReporter reporter) {
+    public void reportTo(ErrantRecordReporter reporter, @Nullable Exception cause) {
         try {
-            reporter.report(record, new ProblemException(problem())).get();
+            reporter.report(record, problem().toException(cause)).get();
         } catch (ExecutionException e) {
             throw Problem.of(Code.BAD_ROW, problem(), "; it could not be set aside: " + e.getCause())
                     .toException(e);

@@ -18,13 +18,23 @@ import org.jspecify.annotations.Nullable;
 public final class SettingException extends ConfigException implements Problem.Carrier {
 
     private final String setting;
-    private final transient Text reason;
+    private final transient Problem reason;
 
     /** Creates the exception; its message begins with the setting's name. */
     public SettingException(String setting, Object reason) {
-        super(setting + ": " + Text.of(reason));
+        this(setting, Problem.of(Code.INVALID_SETTING, reason));
+    }
+
+    /** Keeps the code of a problem. */
+    public SettingException(String setting, Problem reason) {
+        super(named(setting, reason).toString());
         this.setting = setting;
-        this.reason = Text.of(reason);
+        this.reason = reason;
+    }
+
+    private static Problem named(String setting, Problem reason) {
+        Term name = Term.setting(setting);
+        return (reason.text().terms().indexOf(name) == 0 ? reason : reason.withText(name, ": ", reason)).about(name);
     }
 
     /** Takes the reason from a {@linkplain Text#format template}. */
@@ -59,13 +69,12 @@ public final class SettingException extends ConfigException implements Problem.C
         return setting;
     }
 
-    public Text reason() {
+    public Problem reason() {
         return reason;
     }
 
     @Override
     public Problem problem() {
-        return Problem.of(Code.INVALID_SETTING, Term.setting(setting), ": ", reason)
-                .about(Term.setting(setting));
+        return named(setting, reason).orCode(Code.INVALID_SETTING);
     }
 }

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.operate.purge;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.history.Footprint;
 import dev.millrace.connect.deploy.history.Footprint.Stage;
 import dev.millrace.connect.plan.Broadcast;
@@ -126,7 +126,7 @@ public final class Purge implements Operation {
             remains.parts().stream()
                     .filter(part -> part.exists() && part.isSource())
                     .forEach(part -> attempt(part.connector(), () -> release(part)));
-            for (Problem problem : new Deployments(worker, InstantSource.system())
+            for (Diagnostic problem : new Deployments(worker, InstantSource.system())
                     .delete(present, List.of(), false)
                     .problems()) {
                 if (problem.blocks()) {

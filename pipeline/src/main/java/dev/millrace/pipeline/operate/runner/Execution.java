@@ -16,6 +16,8 @@ import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,7 @@ final class Execution implements OperationContext {
     // The latch publishes these.
     private @Nullable OperationReport report;
     private @Nullable String error;
+    private @Nullable Code code;
     private boolean errorMayQuote;
 
     /** @param held null where parts run by themselves */
@@ -97,6 +100,7 @@ final class Execution implements OperationContext {
             error = "the " + request.label() + " " + endReason;
             return;
         }
+        code = Problem.from(failure).code();
         boolean isOwn = failure instanceof PipelineException || failure instanceof RequestRefusedException;
         errorMayQuote = !isOwn || failure.getCause() != null;
         if (errorMayQuote) {
@@ -123,7 +127,7 @@ final class Execution implements OperationContext {
     OperationState state(boolean withValues) {
         if (runs()) {
             String line = (endReason == null ? "" : "ending after this step: ") + hide(progress);
-            return new OperationState(id, request, startedMs, line, null, null);
+            return new OperationState(id, request, startedMs, line, null, null, null);
         }
         return new OperationState(
                 id,
@@ -137,7 +141,8 @@ final class Execution implements OperationContext {
                 withValues || !errorMayQuote
                         ? error
                         : "the " + request.label()
-                                + " has failed, and the message may quote records: see the worker's log, or repeat it with the role administer");
+                                + " has failed, and the message may quote records: see the worker's log, or repeat it with the role administer",
+                code);
     }
 
     boolean runs() {

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.operate.runner;
 
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
+import dev.millrace.rows.contract.problem.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress empty if there is nothing to tell
  * @param report null until it has ended, and after an error
  * @param error the reason why it has ended without a report
+ * @param code the kind of that error
  */
 public record OperationState(
         String id,
@@ -17,7 +19,8 @@ public record OperationState(
         long startedMs,
         String progress,
         @Nullable OperationReport report,
-        @Nullable String error) {
+        @Nullable String error,
+        @Nullable Code code) {
 
     public boolean runs() {
         return report == null && error == null;

@@ -8,6 +8,7 @@ import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,9 +28,9 @@ final class Division {
     private final int count;
 
     /** The topics whose records must stay in one order, each with the reason. */
-    private final Map<Topics, String> undivided = new LinkedHashMap<>();
+    private final Map<Topics, Object> undivided = new LinkedHashMap<>();
 
-    private final List<String> limits = new ArrayList<>();
+    private final List<Text> limits = new ArrayList<>();
 
     Division(Pipeline pipeline, Map<String, JobTopics> jobs) {
         this.pipeline = pipeline;
@@ -56,16 +57,18 @@ final class Division {
         if (isOneFile || draft.has(Trait.OWN_KEYS)) {
             keepOrder(
                     draft.topics(),
-                    draft.endpoint().place() + (isOneFile ? " writes one file" : " may have keys of its own"));
+                    Text.of(
+                            draft.endpoint().place().key(),
+                            isOneFile ? " writes one file" : " may have keys of its own"));
         }
     }
 
-    private void keepOrder(Collection<Topics> topics, String reason) {
+    private void keepOrder(Collection<Topics> topics, Object reason) {
         topics.forEach(each -> undivided.putIfAbsent(each, reason));
     }
 
     void divideSource(Source source, SourceEnd type, Draft draft, Writer writer) {
-        Optional<String> order = reasonForOrder(topicsOf(writer));
+        Optional<Object> order = reasonForOrder(topicsOf(writer));
         if (count > 1
                 && order.isEmpty()
                 && !draft.get(TopicKindRules.PARTITIONS).isEmpty()) {
@@ -75,7 +78,7 @@ final class Division {
                 .or(() -> type.divide(draft)));
     }
 
-    private Optional<String> needsOneReader(Source source, SourceEnd type, Draft draft, Writer writer) {
+    private Optional<Object> needsOneReader(Source source, SourceEnd type, Draft draft, Writer writer) {
         RecordKeys keys = type.recordKeys(draft.config());
         if (!source.key().isEmpty() || keys == RecordKeys.NAMED || keys == RecordKeys.OPTIONAL) {
             return Optional.of("a key may occur twice, and its last row counts");
@@ -117,11 +120,12 @@ final class Division {
     }
 
     /** @param obstacle returns the reason for one task, or prepares the part for more */
-    private void divide(Draft part, Supplier<Optional<String>> obstacle) {
+    private void divide(Draft part, Supplier<Optional<Object>> obstacle) {
         if (count > 1 && !part.isGiven(ConnectorDefinition.TASKS_MAX)) {
             obstacle.get()
                     .ifPresentOrElse(
-                            reason -> limits.add(part.endpoint().place() + " runs with one task: " + reason),
+                            reason ->
+                                    limits.add(Text.of(part.endpoint().place().key(), " runs with one task: ", reason)),
                             () -> part.set(ConnectorDefinition.TASKS_MAX, Integer.toString(count)));
         }
     }
@@ -134,7 +138,7 @@ final class Division {
         return writer.topics() == null ? List.of(Topics.ANY) : writer.known();
     }
 
-    private Optional<String> reasonForOrder(List<Topics> topics) {
+    private Optional<Object> reasonForOrder(List<Topics> topics) {
         return undivided.entrySet().stream()
                 .filter(kept -> topics.stream().anyMatch(kept.getKey()::overlaps))
                 .map(Map.Entry::getValue)
@@ -154,10 +158,10 @@ final class Division {
     }
 
     Pipeline.Parallelism result() {
-        List<String> all = new ArrayList<>(limits);
+        List<Text> all = new ArrayList<>(limits);
         pipeline.connectors().forEach((name, config) -> {
             if (count > 1 && !config.containsKey(ConnectorDefinition.TASKS_MAX)) {
-                all.add("connectors." + name + " runs with one task: only its tasks.max divides it");
+                all.add(Text.of("connectors." + name + " runs with one task: only its tasks.max divides it"));
             }
         });
         return new Pipeline.Parallelism(count, List.copyOf(all));

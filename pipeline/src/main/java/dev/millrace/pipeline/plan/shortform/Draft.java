@@ -103,7 +103,7 @@ final class Draft implements EndDraft {
 
     @Override
     public PipelineException error(String key, String template, Object... values) {
-        return at(key).error(Text.format(template, values).toString());
+        return at(key).error(Text.format(template, values));
     }
 
     /** The URL of a bucket takes the place of a path. */

@@ -7,6 +7,8 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,8 +41,9 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
                     && Boolean.FALSE.equals(entry.entry().get(key).flag());
             if (!isOff && !end.takes(key) && !KEYS_OF_ANY_END.matcher(key).matches()) {
                 throw entry.at(key)
-                        .error("the type " + end.type().name()
-                                + " does not take it: remove it, or use the connector's settings under config:");
+                        .error(
+                                "the type " + end.type().name() + " does not take it: remove it",
+                                Term.of(Term.Kind.FILE_ADVICE, ", or use the connector's settings under config:", ""));
             }
         }
         return end;
@@ -84,8 +87,10 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
         }
         List<EndType> withUrls = types(type -> !type.urlPrefixes().isEmpty());
         if (url.startsWith("${")) {
-            throw place.error("a reference does not show its type: add type: "
-                    + oneOf(withUrls.stream().map(EndType::name)));
+            throw place.error(
+                    "a reference does not show its type: add ",
+                    Term.key("type"),
+                    " " + oneOf(withUrls.stream().map(EndType::name)));
         }
         String prefixes = oneOf(withUrls.stream().flatMap(type -> type.urlPrefixes().stream()));
         throw place.error(ends.correction(url)
@@ -100,11 +105,13 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
                 return type.name();
             }
         }
-        String remedy = types.isEmpty()
+        Object remedy = types.isEmpty()
                 ? "install a plugin for such files"
-                : "add type: " + oneOf(types.stream().map(EndType::name));
+                : Text.format("add {type:} {}", oneOf(types.stream().map(EndType::name)));
         throw place.error(ends.correction(location)
-                .orElse("no type is known for " + (suffix.isEmpty() ? "a folder" : "." + suffix) + ": " + remedy));
+                .map(Text::of)
+                .orElse(Text.format(
+                        "no type is known for {}: {}", suffix.isEmpty() ? "a folder" : "." + suffix, remedy)));
     }
 
     private String className(String name) {

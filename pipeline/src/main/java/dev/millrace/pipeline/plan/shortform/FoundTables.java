@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.plan.shortform;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.graph.Part;
@@ -20,8 +20,9 @@ public record FoundTables(Ends ends) {
      *
      * @param described returns the topics of a source, by its name
      */
-    public List<Problem> clashes(Map<String, Map<String, String>> configs, Function<String, List<String>> described) {
-        List<Problem> problems = new ArrayList<>();
+    public List<Diagnostic> clashes(
+            Map<String, Map<String, String>> configs, Function<String, List<String>> described) {
+        List<Diagnostic> problems = new ArrayList<>();
         configs.forEach((name, config) -> {
             String regex = config.get(ConnectorDefinition.TOPICS_REGEX);
             if (regex != null && config.containsValue(Targets.TRANSFORM)) {
@@ -32,7 +33,7 @@ public record FoundTables(Ends ends) {
                                 .filter(topic -> topic.meets(read))
                                 .toList())
                         .ifPresent(message ->
-                                problems.add(Problem.error(name, ConnectorDefinition.TOPICS_REGEX, message)));
+                                problems.add(Diagnostic.error(name, ConnectorDefinition.TOPICS_REGEX, message)));
             }
         });
         return problems;

@@ -1,6 +1,6 @@
 package dev.millrace.pipeline.plan.shortform;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
@@ -8,6 +8,7 @@ import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +33,7 @@ final class JobOutputs {
     private final Collection<JobTopics> jobs;
     private final Map<String, OutputKeys> keys = new TreeMap<>();
     private final Map<Topics, RecordKeys> keysOfSources = new HashMap<>();
-    private final List<Problem> warnings = new ArrayList<>();
+    private final List<Diagnostic> warnings = new ArrayList<>();
 
     JobOutputs(Pipeline pipeline, Collection<JobTopics> jobs) {
         this.pipeline = pipeline;
@@ -72,11 +73,13 @@ final class JobOutputs {
         } else if (events == Sink.Events.APPEND) {
             appended.addAll(others);
         } else if (events == null && sink.has(Trait.UPSERTS) && !replaced.isEmpty()) {
-            warnings.add(Problem.warning(
+            warnings.add(Diagnostic.warning(
                     sink.connectorName(),
-                    sink.endpoint().place() + ": events of " + String.join(", ", replaced)
-                            + " with the same key replace each other: give the sink 'events: append' to keep all,"
-                            + " or 'events: upsert' to keep the last of each key"));
+                    Text.of(
+                            sink.endpoint().place().key(),
+                            ": events of " + String.join(", ", replaced)
+                                    + " with the same key replace each other: give the sink 'events: append' to keep all,"
+                                    + " or 'events: upsert' to keep the last of each key")));
         }
         if (!appended.isEmpty() && sink.has(Trait.UPSERTS)) {
             String transform = sink.transform(
@@ -92,7 +95,7 @@ final class JobOutputs {
         return !tables.isEmpty() && type.keepLastRows(sink, tables, false) ? tables : List.of();
     }
 
-    List<Problem> warnings() {
+    List<Diagnostic> warnings() {
         return List.copyOf(warnings);
     }
 

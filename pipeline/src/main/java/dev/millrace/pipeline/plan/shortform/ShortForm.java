@@ -248,7 +248,7 @@ public final class ShortForm {
             throw sink.error(
                     "path",
                     "the sink would write to the input of {}: {}",
-                    source.writer().place(),
+                    source.writer().place().key(),
                     remedy);
         });
         List<Topics> written = source.writer().known();

@@ -54,6 +54,7 @@ class DivisionTest {
         assertThat(tasks(pipeline, "out")).isEqualTo(writers);
         assertThat(pipeline.jobs().values()).allMatch(job -> job.instances() == 4);
         assertThat(pipeline.parallelism().limits())
+                .map(Object::toString)
                 .hasSize((readers == 1 ? 1 : 0) + (writers == 1 ? 1 : 0))
                 .allMatch(limit -> limit.contains(reason));
     }

@@ -2,7 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.Bundled;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class FoundTablesTest {
         assertThat(new FoundTables(Bundled.ENDS).clashes(configs, source -> List.of("a.orders", "b.items")))
                 .isEmpty();
         assertThat(new FoundTables(Bundled.ENDS).clashes(configs, source -> List.of("a.orders", "b.orders")))
-                .extracting(Problem::message)
+                .extracting(Diagnostic::message)
                 .singleElement()
                 .asString()
                 .startsWith("the topics a.orders and b.orders would both be written to orders");

@@ -146,8 +146,10 @@ public final class DetectedTypes {
                 return joined(type, Traits.SCALARS);
             }
             if (isFixed) {
-                throw new ValueException("is no " + type.typeName() + ", the type of the first rows (field."
-                                + Printable.line(type.path()) + ".type=json would hold it)")
+                throw ValueException.of(
+                                "is no {}, the type of the first rows ({field.{}.type=json} would hold it)",
+                                type.typeName(),
+                                Printable.line(type.path()))
                         .in(type.path());
             }
             mixed.put(type.path(), "JSON text");

@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract.end;
 
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public abstract class SourceEnd extends ConnectorEnd {
     }
 
     /** Prepares a source for a sink of its pipeline, which need not read it. Returns the remedy if the sink would write to its input. */
-    public Optional<String> meet(EndDraft source, EndDraft sink) {
+    public Optional<Text> meet(EndDraft source, EndDraft sink) {
         return Optional.empty();
     }
 

@@ -21,6 +21,7 @@ public enum Code {
     STALE_OFFSETS,
     INCOMPLETE_TARGET,
     NO_CHANGE_LOG,
+    RETAINED_LOG,
     OUT_OF_MEMORY,
     OTHER;
 

@@ -25,6 +25,7 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
     }
 
     public Problem {
+        Objects.requireNonNull(text);
         code = Objects.requireNonNullElse(code, Code.OTHER); // A later release may have more codes.
     }
 
@@ -80,6 +81,28 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
 
     public boolean isWarning() {
         return warning;
+    }
+
+    /** This and the next two methods are named so that JSON has them as fields. */
+    public boolean isTransient() {
+        return code.isTransient();
+    }
+
+    public String getCause() {
+        return new Text(text.terms().stream().takeWhile(Problem::isOfCause).toList()).toString();
+    }
+
+    /** Returns an empty text if the problem names none. */
+    public String getRemedy() {
+        return new Text(text.terms().stream()
+                        .dropWhile(Problem::isOfCause)
+                        .skip(1)
+                        .toList())
+                .toString();
+    }
+
+    private static boolean isOfCause(Term term) {
+        return term.kind() != Term.Kind.REMEDY;
     }
 
     public ProblemException toException(@Nullable Throwable cause) {

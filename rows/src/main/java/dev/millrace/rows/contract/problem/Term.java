@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the words for a user of Connect's settings and REST API
  * @param name as the kind says; otherwise empty
- * @param value of a setting, if the text names one
+ * @param value of a setting if the text names one, or as the kind says
  * @param position of a row in its topic
  */
 public record Term(
@@ -30,14 +30,13 @@ public record Term(
         SETTING,
         /** Named by its file, with the number as its value. */
         LINE,
-        /** A connector or one of its tasks. */
-        CONNECTOR,
+
         /** A key of a pipeline file, by its name or its path. */
         KEY,
         /** Named by the topic of its rows. */
         TABLE,
         COLUMN,
-        /** Named by its topic if it has a position, and otherwise by its place in the source. */
+        /** Named by its topic. It has a position there, or its place in the source as its value. */
         ROW,
         /** Named by its class. */
         TRANSFORM,
@@ -45,7 +44,7 @@ public record Term(
         SIZE_LIMIT,
         /** The settings that set bad rows aside. */
         TOLERANCE,
-        /** The advice to set a source's bad rows aside. Named by the setting and value that only skip them. */
+        /** The advice to set a source's bad rows aside. Has the setting and value that only skip them. */
         SET_ASIDE,
         START_AGAIN,
         SET_OFFSETS,
@@ -61,6 +60,8 @@ public record Term(
     public record Position(int partition, long offset) {}
 
     public Term {
+        Objects.requireNonNull(text);
+        Objects.requireNonNull(name);
         kind = Objects.requireNonNullElse(kind, Kind.WORDS); // A later release may have more kinds.
     }
 
@@ -79,6 +80,10 @@ public record Term(
     /** Returns a key of a source or sink, which reads like {@code cursor:}. */
     public static Term key(String name) {
         return of(Kind.KEY, name + ":", name);
+    }
+
+    public static Term line(Object file, long number) {
+        return new Term(Kind.LINE, file + ":" + number, file.toString(), Long.toString(number), null);
     }
 
     public static Term table(String topic) {

@@ -7,12 +7,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A sentence whose settings, tables and rows stay typed, so that a front end can word them without parsing. */
 public record Text(List<Term> terms) {
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{(|start-again|tolerance|\\w+:|\\w+\\.(?:[^{}]|\\{})+)}|; |: (?=[a-z][^:;]*$)");
+    private static final Pattern PLACEHOLDER = Pattern.compile(
+            "\\{(|start-again|tolerance|\\w+:|\\w+\\.(?:[^{}]|\\{})+)}|; |: (?=(?:set|give|name|add|remove|raise|restore|check|correct|grant|leave) )");
+
+    public Text {
+        terms = List.copyOf(terms);
+    }
 
     /** Joins terms, texts, problems and their exceptions. Any other value becomes plain words. */
     public static Text of(@Nullable Object... parts) {
@@ -28,12 +33,12 @@ public record Text(List<Term> terms) {
                 terms.add(part instanceof Term term ? term : Term.of(Term.Kind.WORDS, String.valueOf(part), ""));
             }
         }
-        return new Text(List.copyOf(terms));
+        return new Text(terms);
     }
 
     /**
      * Fills a template, such as <code>"there is no table {}; create it, or set {auto.create=true}"</code>. It must be a constant: names and
-     * other data go into the values. The remedy follows its first semicolon, or else its last colon before words.
+     * other data go into the values. The remedy follows its first semicolon, or a colon before a verb such as "set".
      *
      * <pre>
      * {}                          the next value, as {@link #of} takes it
@@ -74,6 +79,11 @@ public record Text(List<Term> terms) {
                 yield placeholder.endsWith(":") ? Term.key(name.replace(":", "")) : Term.setting(name);
             }
         };
+    }
+
+    /** Returns the terms of one kind. */
+    public Stream<Term> all(Term.Kind kind) {
+        return terms.stream().filter(term -> term.kind() == kind);
     }
 
     /**

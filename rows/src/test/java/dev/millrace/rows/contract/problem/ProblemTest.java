@@ -11,6 +11,8 @@ class ProblemTest {
     @Test
     void a_template_gives_the_line_the_subject_and_the_terms() {
         assertThat(MISSING).hasToString("there is no table t; create it, or set auto.create=true");
+        assertThat(MISSING.getCause()).isEqualTo("there is no table t");
+        assertThat(MISSING.getRemedy()).isEqualTo("create it, or set auto.create=true");
         assertThat(MISSING.subject()).isEqualTo(Term.table("t"));
         assertThat(MISSING.text().terms())
                 .containsSubsequence(Term.of(Term.Kind.REMEDY, "; ", ""), Term.setting("auto.create", true));

@@ -30,8 +30,9 @@ public final class RestClient {
 
     private static final int REBALANCE_ATTEMPTS_MAX = 60;
     private static final long REBALANCE_BACKOFF_MS = 500;
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
 
     private final WorkerAddress address;
     private final HttpClient http;

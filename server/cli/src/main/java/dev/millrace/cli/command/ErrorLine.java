@@ -4,10 +4,14 @@ import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.manual.Manual;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -33,16 +37,24 @@ public final class ErrorLine {
                 ? mistakes.lines()
                 : List.of(oneLine(exception));
         lines.forEach(line -> err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(line))));
-        printReadMore(err, lines);
+        printReadMore(
+                err,
+                lines,
+                exception instanceof PipelineException own ? own.problems() : List.of(Problem.from(exception)));
         err.flush();
     }
 
-    /** Names the manual's section on an error, if it has one. Only on a terminal, so that scripts get the error alone. */
-    static void printReadMore(PrintWriter err, List<String> lines) {
+    /** Names the manual's sections on the codes and on the lines of errors. Only on a terminal, so that scripts get the error alone. */
+    static void printReadMore(PrintWriter err, List<String> lines, List<Problem> problems) {
         if (Boolean.getBoolean("millrace.terminal")) {
-            Manual.ofProcess()
-                    .placeOf(String.join("\n", lines))
-                    .ifPresent(place -> err.println("Read more: millrace docs " + place));
+            Stream<String> ofCodes = problems.stream()
+                    .map(Problem::code)
+                    .filter(code -> code != Code.OTHER)
+                    .distinct()
+                    .map(Code::placeInManual);
+            Optional<String> ofLines =
+                    lines.isEmpty() ? Optional.empty() : Manual.ofProcess().placeOf(String.join("\n", lines));
+            Stream.concat(ofCodes, ofLines.stream()).forEach(place -> err.println("Read more: millrace docs " + place));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.cli.command;
 
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 
 /**
@@ -8,8 +9,14 @@ import java.util.List;
  * @param json the value for {@code --output json}
  * @param lines the text form
  * @param status the exit status
+ * @param problems those in the lines
  */
-public record Result(Object json, List<String> lines, int status) {
+public record Result(Object json, List<String> lines, int status, List<Problem> problems) {
+
+    public Result(Object json, List<String> lines, int status) {
+        this(json, lines, status, List.of());
+    }
+
     public Result(Object json, List<String> lines) {
         this(json, lines, 0);
     }

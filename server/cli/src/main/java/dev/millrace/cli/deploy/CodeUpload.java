@@ -3,7 +3,7 @@ package dev.millrace.cli.deploy;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyReport;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.rest.CodeResource;
 import dev.millrace.connect.worker.code.CodeStore;
@@ -68,7 +68,7 @@ final class CodeUpload {
 
     /** Returns the report of a dry run without its errors about the code that {@link #send} would supply. */
     ApplyReport asIfSent(ApplyReport dryRun) {
-        List<Problem> others = dryRun.problems().stream()
+        List<Diagnostic> others = dryRun.problems().stream()
                 .filter(problem -> !problem.setting().equals(AbstractJobConnector.CODE)
                         || missing.stream().noneMatch(artifact -> problem.message()
                                 .contains(CodeStore.missingMessage(artifact.digest()))))

@@ -7,7 +7,7 @@ import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.Deployment;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Rollout;
 import dev.millrace.connect.rest.DeployResource;
 import dev.millrace.connect.worker.answer.StateForecast;
@@ -74,8 +74,8 @@ public final class Deployer {
         List<String> undeclared = new ArrayList<>(
                 new Connectors(client).ofDeployment(request.deployment()).keySet());
         report.changes().forEach(change -> undeclared.remove(change.connector()));
-        List<Problem> problems = new ArrayList<>(report.problems());
-        undeclared.forEach(name -> problems.add(Problem.warning(
+        List<Diagnostic> problems = new ArrayList<>(report.problems());
+        undeclared.forEach(name -> problems.add(Diagnostic.warning(
                 name,
                 "belongs to " + request.deployment() + ", but the file does not declare it: --prune deletes it")));
         return report.withProblems(problems);
@@ -107,8 +107,8 @@ public final class Deployer {
                 // A worker of an earlier release has no console.
                 return hook.addTo(report, Change.Outcome.NOT_APPLIED);
             }
-            List<Problem> problems = new ArrayList<>(report.problems());
-            problems.add(Problem.warning(
+            List<Diagnostic> problems = new ArrayList<>(report.problems());
+            problems.add(Diagnostic.warning(
                     "", "the console's queries and the jobs' topics are not stored: " + e.getMessage()));
             return hook.addTo(report.withProblems(problems), Change.Outcome.UNKNOWN);
         }
@@ -135,8 +135,8 @@ public final class Deployer {
         if (!report.failed() || !leavesState || request.discardState()) {
             return report;
         }
-        List<Problem> problems = new ArrayList<>(report.problems());
-        problems.add(Problem.error("", "", "to roll back and leave that state behind, pass --discard-state"));
+        List<Diagnostic> problems = new ArrayList<>(report.problems());
+        problems.add(Diagnostic.error("", "", "to roll back and leave that state behind, pass --discard-state"));
         return report.withProblems(problems);
     }
 

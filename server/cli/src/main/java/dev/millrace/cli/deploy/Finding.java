@@ -1,12 +1,15 @@
 package dev.millrace.cli.deploy;
 
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
+import dev.millrace.connect.task.Failures;
+import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A problem with its place. File and line are null for a problem outside the files. */
@@ -16,32 +19,32 @@ public record Finding(
         String severity,
         String connector,
         String setting,
-        String message) {
-    private static final Pattern PLACED = Pattern.compile("(?s)(.*?):(\\d{1,9}): (.*)");
+        String message,
+        Problem problem) {
 
-    private static final Pattern SHORT_FORM = Pattern.compile("(sources|sinks)\\.");
-
-    public static Finding of(Problem problem, List<DeclaredConnector> declared) {
+    public static Finding of(Diagnostic found, List<DeclaredConnector> declared) {
         Optional<DeclaredConnector> source = declared.stream()
-                .filter(connector -> connector.name().equals(problem.connector()))
+                .filter(connector -> connector.name().equals(found.connector()))
                 .findFirst();
+        Problem problem = source.map(connector -> ShortFormWords.of(connector).apply(connector.describe(found)))
+                .orElse(found.problem())
+                .edit(Failures::oneLine);
         return new Finding(
                 source.map(connector -> connector.file().toString()).orElse(null),
-                source.map(connector -> connector.lineOf(problem)).orElse(null),
-                problem.blocks() ? "error" : "warning",
-                problem.connector(),
-                problem.setting(),
-                source.map(connector -> ShortFormWords.of(connector).apply(connector.describe(problem)))
-                        .orElse(problem.message())
-                        .replaceAll("\\s*\\R\\s*", " "));
+                source.map(connector -> connector.lineOf(found)).orElse(null),
+                found.blocks() ? "error" : "warning",
+                found.connector(),
+                found.setting(),
+                problem.toString(),
+                problem);
     }
 
-    /** Returns the finding for a reader's error, which may start with {@code file:line}. */
-    public static Finding ofFileError(String error) {
-        Matcher place = PLACED.matcher(error);
-        return place.matches()
-                ? new Finding(place.group(1), Integer.valueOf(place.group(2)), "error", "", "", place.group(3))
-                : new Finding(null, null, "error", "", "", error);
+    /** Returns the finding for a reader's error. */
+    public static Finding ofFileError(Problem error) {
+        Optional<Term> place = PipelineException.lineOf(error);
+        Integer line = place.map(Term::value).map(Integer::valueOf).orElse(null);
+        Problem problem = PipelineException.withoutLine(error);
+        return new Finding(place.map(Term::name).orElse(null), line, "error", "", "", problem.toString(), problem);
     }
 
     public boolean blocks() {
@@ -50,17 +53,29 @@ public record Finding(
 
     /** Returns the line in the form that compilers print and editors read. */
     public String text() {
-        return text(severity + ": ", connector);
+        return placed().toString();
     }
 
-    /** Returns the line as the message of an exception. */
-    public String textOfError() {
-        return text("", "connector " + connector);
+    /** Returns the {@link #text} as a value. */
+    public Problem placed() {
+        return placed(severity + ": ", connector);
     }
 
-    private String text(String weight, String part) {
-        // A message of the short form begins with the typed key, which names the part.
-        boolean namesPart = connector.isEmpty() || SHORT_FORM.matcher(message).lookingAt();
-        return (file == null ? "" : file + ":" + line + ": ") + weight + (namesPart ? "" : part + ": ") + message;
+    private Problem placed(String weight, Object part) {
+        // A problem of the short form begins with the typed key, which names the part.
+        boolean namesPart = connector.isEmpty()
+                || problem.text().terms().stream().limit(1).anyMatch(term -> term.kind() == Term.Kind.KEY);
+        Object place = file == null || line == null ? "" : Text.of(Term.line(file, line), ": ");
+        return problem.withText(place, weight, namesPart ? "" : Text.of(part, ": "), problem);
+    }
+
+    /** Returns the line for an exception. */
+    public Problem asError(List<DeclaredConnector> declared) {
+        ShortFormWords words = declared.stream()
+                .filter(each -> each.name().equals(connector))
+                .map(ShortFormWords::of)
+                .findFirst()
+                .orElse(ShortFormWords.UNCHANGED);
+        return placed("", words.part("connector " + connector));
     }
 }

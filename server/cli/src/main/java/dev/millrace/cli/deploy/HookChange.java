@@ -5,7 +5,7 @@ import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Change;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.HookUrl;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.notify.NotifyResource;
@@ -55,16 +55,16 @@ public record HookChange(@Nullable HookUrl wanted, @Nullable String description,
 
     ApplyReport addTo(ApplyReport report, Change.Outcome outcome) {
         Map<String, Change.Outcome> repairs = new LinkedHashMap<>(report.repairs());
-        List<Problem> problems = new ArrayList<>(report.problems());
+        List<Diagnostic> problems = new ArrayList<>(report.problems());
         if (description != null) {
             repairs.put(description, outcome);
             if (outcome == Change.Outcome.UNKNOWN) {
-                problems.add(Problem.error("", "", "notify may be unchanged: apply again"));
+                problems.add(Diagnostic.error("", "", "notify may be unchanged: apply again"));
             }
         }
         if (wanted != null && !supported) {
-            problems.add(
-                    Problem.warning("", "these workers send no messages for notify: use those of a current Millrace"));
+            problems.add(Diagnostic.warning(
+                    "", "these workers send no messages for notify: use those of a current Millrace"));
         }
         return new ApplyReport(report.changes(), report.topics(), repairs, problems);
     }

@@ -6,7 +6,7 @@ import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Cause;
 import dev.millrace.connect.deploy.ConnectCluster;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.Recheck;
 import dev.millrace.connect.deploy.Step;
 import dev.millrace.connect.deploy.StepwiseCluster;
@@ -61,7 +61,7 @@ final class KafkaCluster implements ConnectCluster, StepwiseCluster {
     }
 
     @Override
-    public List<Problem> validate(String name, Map<String, String> config) {
+    public List<Diagnostic> validate(String name, Map<String, String> config) {
         String path =
                 RestClient.path("connector-plugins", config.getOrDefault("connector.class", ""), "config", "validate");
         try {
@@ -71,7 +71,7 @@ final class KafkaCluster implements ConnectCluster, StepwiseCluster {
                     .map(setting -> setting.path("value"))
                     .flatMap(value -> value.path("errors")
                             .valueStream()
-                            .map(error -> Problem.error(
+                            .map(error -> Diagnostic.error(
                                     name, value.path("name").asText(), masking.hide(error.asText(), config))))
                     .toList();
         } catch (RestException e) {
@@ -79,14 +79,14 @@ final class KafkaCluster implements ConnectCluster, StepwiseCluster {
                 throw e;
             }
             String cause = String.valueOf(e.getMessage()).replaceFirst("(?s), available connectors are: .*", "");
-            return List.of(Problem.error(name, "connector.class", masking.hide(cause, config)));
+            return List.of(Diagnostic.error(name, "connector.class", masking.hide(cause, config)));
         }
     }
 
     @Override
-    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Problem> problems) {
+    public List<ApplyRequest.Topic> missingTopics(List<ApplyRequest.Topic> topics, Consumer<Diagnostic> problems) {
         if (!topics.isEmpty()) {
-            problems.accept(Problem.error(
+            problems.accept(Diagnostic.error(
                     "",
                     "",
                     "Kafka Connect's API can't create the pipeline's topics: create them, and pass --skip-topics"));

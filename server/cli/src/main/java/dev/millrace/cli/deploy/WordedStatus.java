@@ -10,9 +10,12 @@ import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The status of a connector as commands show it, in the words of its pipeline file.
@@ -27,11 +30,13 @@ public record WordedStatus(Status status, JsonNode details) {
         JsonNode details = new Connectors(client).details(status.name()).orElse(MissingNode.getInstance());
         Map<String, String> rows = new HashMap<>();
         if (summary.origin() != null
-                && RecordPosition.in(status + " " + details).isPresent()) {
+                && problems(details).flatMap(RecordPosition::in).findAny().isPresent()) {
             client.find(RestClient.path("connectors", status.name(), "status", "details", "rows"))
                     .ifPresent(names -> names.forEachEntry((position, row) -> rows.put(position, row.asText())));
         }
-        var words = new ShortFormWords(status.name(), summary.origin(), rows);
+        UnaryOperator<String> words = new ShortFormWords(status.name(), summary.origin(), rows)
+                .messages(problems(details))
+                .change();
         for (String field : MESSAGES) {
             for (JsonNode parent : details.findParents(field)) {
                 if (parent.get(field).isTextual()) {
@@ -45,6 +50,15 @@ public record WordedStatus(Status status, JsonNode details) {
                 ((ArrayNode) warnings).set(i, words.apply(warnings.get(i).asText()));
             }
         }
-        return new WordedStatus(status.withTraces(words::apply), details);
+        return new WordedStatus(status.withTraces(words), details);
+    }
+
+    /** Returns the problems anywhere in the details of a status. */
+    public static Stream<Problem> problems(JsonNode details) {
+        return Stream.concat(
+                        details.findValues("problem").stream(),
+                        details.findValues("problems").stream().flatMap(JsonNode::valueStream))
+                .filter(JsonNode::isObject)
+                .map(problem -> RestClient.as(problem, Problem.class));
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.util.function.UnaryOperator;
@@ -19,7 +20,7 @@ public final class Console {
     /** A line that wraps can't be rewritten. Some terminals wrap at their last column. */
     private final int columns;
 
-    private UnaryOperator<String> words = UnaryOperator.identity();
+    private UnaryOperator<Problem> words = UnaryOperator.identity();
     private boolean progressShown;
     private long lastPlainMs = Long.MIN_VALUE / 2;
     private String lastPlain = "";
@@ -36,13 +37,17 @@ public final class Console {
         return columns;
     }
 
-    synchronized void wordLines(UnaryOperator<String> wording) {
+    synchronized void wordProblems(UnaryOperator<Problem> wording) {
         words = wording;
+    }
+
+    synchronized UnaryOperator<Problem> words() {
+        return words;
     }
 
     public synchronized void line(String text) {
         clearProgress();
-        out.println(TerminalText.line(words.apply(text)));
+        out.println(TerminalText.line(text));
         out.flush();
     }
 

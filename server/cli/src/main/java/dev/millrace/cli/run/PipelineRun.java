@@ -2,7 +2,7 @@ package dev.millrace.cli.run;
 
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.plugin.LocalPlugins;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConfiguredPlugins;
@@ -16,6 +16,7 @@ import dev.millrace.pipeline.operate.runner.HeldParts;
 import dev.millrace.pipeline.operate.runner.OperationRunner;
 import dev.millrace.pipeline.operate.runner.Operations;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
@@ -52,7 +53,7 @@ public final class PipelineRun {
     private boolean deployed;
 
     /** Those of the targets, which count unless a query has changed. */
-    private List<Problem> mismatches = List.of();
+    private List<Diagnostic> mismatches = List.of();
 
     private boolean opensConsole;
     private RunStep step = RunStep.NONE;
@@ -79,9 +80,9 @@ public final class PipelineRun {
         this.console = new Console(out, terminal);
     }
 
-    /** Changes each line that the run prints, for a user who has not written its file. */
-    public void wordLines(UnaryOperator<String> words) {
-        console.wordLines(words);
+    /** Changes each problem that the run prints, for a user who has not written its file. */
+    public void wordProblems(UnaryOperator<Problem> words) {
+        console.wordProblems(words);
     }
 
     /** Has {@link #run} open the console in a browser, and leave the server to {@link #serveUntilStopped}. */
@@ -195,7 +196,7 @@ public final class PipelineRun {
                     MillraceServer.workerConfig(config, cluster == null ? "127.0.0.1:0" : cluster.bootstrapServers());
             Plugins plugins = LocalPlugins.of(worker);
             notifier = notifier(declared, worker, plugins);
-            List<Problem> deferred =
+            List<Diagnostic> deferred =
                     RunCheck.before(part, worker, plugins, console, DataDirectory.isOfRun(data), descriptions);
             mismatches = options.fresh() ? List.of() : deferred;
             if (options.fresh() && cluster == null) {

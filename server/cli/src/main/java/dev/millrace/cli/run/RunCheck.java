@@ -1,7 +1,7 @@
 package dev.millrace.cli.run;
 
 import dev.millrace.cli.deploy.Finding;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectorCheck;
 import dev.millrace.connect.worker.WorkerConfig;
@@ -11,6 +11,7 @@ import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -25,7 +26,7 @@ final class RunCheck {
      * @param hasResults whether an earlier run may have filled the targets
      * @return the mismatches with such targets, unreported, if a changed query may be their cause. They go with its former results
      */
-    static List<Problem> before(
+    static List<Diagnostic> before(
             PipelinePart part,
             WorkerConfig worker,
             Plugins plugins,
@@ -34,13 +35,13 @@ final class RunCheck {
             RunDescriptions descriptions) {
         Map<String, Map<String, String>> configs = part.configs();
         boolean defers = hasResults && configs.values().stream().anyMatch(JobConfig::isQuery);
-        Predicate<Problem> isDeferred = problem -> defers
+        Predicate<Diagnostic> isDeferred = problem -> defers
                 && problem.blocks()
                 && problem.setting().isEmpty()
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            List<Problem> problems = ConnectorCheck.beforeRun(
+            List<Diagnostic> problems = ConnectorCheck.beforeRun(
                     worker, plugins, configs, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
             report(part.whole().warnings(), part.plan().connectors(), console);
@@ -53,17 +54,18 @@ final class RunCheck {
      *
      * @throws PipelineException with a line for each error
      */
-    static void report(List<Problem> problems, List<DeclaredConnector> declared, Console console) {
+    static void report(List<Diagnostic> problems, List<DeclaredConnector> declared, Console console) {
         List<Finding> findings = problems.stream()
                 .map(problem -> Finding.of(problem.judged(true), declared))
                 .toList();
-        List<String> errors = findings.stream()
+        List<Problem> errors = findings.stream()
                 .filter(Finding::blocks)
-                .map(Finding::textOfError)
+                .map(finding -> finding.asError(declared))
                 .toList();
         if (!errors.isEmpty()) {
             throw new PipelineException(errors);
         }
-        findings.forEach(finding -> console.line(finding.text()));
+        findings.forEach(
+                finding -> console.line(console.words().apply(finding.placed()).toString()));
     }
 }

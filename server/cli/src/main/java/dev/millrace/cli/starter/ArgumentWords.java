@@ -1,15 +1,15 @@
 package dev.millrace.cli.starter;
 
 import dev.millrace.cli.ShellText;
-import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.pipeline.PipelineException;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Words the messages about a generated pipeline. The user never sees its file, so arguments and options stand for its lines and keys.
+ * Words the problems about a generated pipeline. The user never sees its file, so arguments and options stand for its lines and keys.
  *
  * @param sourceArgument the name that the command's help has for the data to read
  */
@@ -17,60 +17,75 @@ record ArgumentWords(Path file, GeneratedPipeline pipeline, String sourceArgumen
 
     private static final List<String> OPTIONS =
             List.of("tables", "table", "key", "where", "follow", "cursor", "mirror", "every");
-    private static final Pattern KEY_WITH_OPTION =
-            Pattern.compile("(?<= )(" + String.join("|", OPTIONS) + "):(?=\\s|$)");
 
-    private static final Pattern KEY_WITHOUT_OPTION = Pattern.compile("(errors|topics): \\{[^}]*}+|with select\\b");
-
-    /** A second remedy, which only a pipeline file can follow. */
-    private static final Pattern OTHER_REMEDY = Pattern.compile(
-            ", or [^,]* (config|type|from):$| \\(after apply: [^)]*\\)|; [^;]*, give sinks\\.\\w+ another name");
-
-    private static final String SCALAR = "('(?:[^']|'')*+'|[\\w.-]++)";
-    private static final Pattern SETTING = Pattern.compile(SCALAR + ": " + SCALAR);
-
-    String apply(String line) {
-        String text = line;
-        if (line.startsWith(file.toString())) {
-            text = line.substring(file.toString().length()).replaceFirst("^(:\\d+)?: ", "");
-            text = KEY_WITH_OPTION.matcher(text).replaceAll("--$1").replaceFirst("^parallelism\\b", "--parallel");
-            text = text.replace("add type:", text.startsWith("sinks") ? "add --to-type" : "add --from-type");
+    Problem apply(Problem problem) {
+        boolean isInFile = PipelineException.lineOf(problem)
+                .filter(line -> line.name().equals(file.toString()))
+                .isPresent();
+        List<Term> terms = (isInFile ? PipelineException.withoutLine(problem) : problem)
+                .text()
+                .terms();
+        boolean isOfSink = problem.text().all(Term.Kind.KEY).limit(1).anyMatch(key -> isIn(key, sink()));
+        List<String> words = new ArrayList<>();
+        for (int i = 0; i < terms.size(); i++) {
+            boolean isFurtherOption = i > 0
+                    && terms.get(i - 1).kind() == Term.Kind.KEY
+                    && terms.get(i).kind() == Term.Kind.KEY;
+            words.add((isFurtherOption ? " " : "") + word(terms.get(i), isOfSink));
         }
-        text = OTHER_REMEDY.matcher(text).replaceAll("");
-        text = ofPart(text, "sources", pipeline.sourceName(), sourceArgument, "--from-");
-        text = ofPart(text, "sinks", pipeline.sinkName(), "TO", "--to-");
-        text = text.replace("restore the parallelism", "restore --parallel");
-        text = text.replace("row of " + pipeline.sourceName() + ".", "row of table ");
-        return pipeline.onlyReads()
-                ? text.replace(ShortFormWords.TOLERANCE, "--from-config malformed.rows=skip")
-                : KEY_WITHOUT_OPTION.matcher(text).replaceAll("$0 (in the file of --save)");
+        // A part and its URL are the same argument.
+        boolean repeats =
+                words.size() > 3 && words.get(1).equals(": ") && words.get(0).equals(words.get(2));
+        return problem.withText(String.join("", words.subList(repeats ? 2 : 0, words.size())));
     }
 
-    private String ofPart(String line, String section, String name, String argument, String option) {
-        String part = Pattern.quote(name);
-        String key = "(?<![^ (])" + section + "\\." + part;
-        return Pattern.compile(key + "\\.config: \\{((?:" + SETTING + "(?:, )?)+)}")
-                .matcher(line)
-                .replaceAll(config -> Matcher.quoteReplacement(options(option + "config ", config.group(1))))
-                .replaceAll(key + "\\.config\\.", option + "config ")
-                .replaceAll(key + "\\.type\\b", option + "type")
-                .replaceAll(key + "\\.(" + String.join("|", OPTIONS) + ")\\b", "--$1")
-                .replaceAll(key + "(\\.\\w+)?\\b", argument)
-                .replaceFirst(
-                        "^(task|connector) (" + pipeline.name() + "-)?" + part + "(-\\d+)?( failed)?: ",
-                        argument + ": ")
-                .replace(argument + ": " + argument + ": ", argument + ": ");
+    private String word(Term term, boolean isOfSink) {
+        return switch (term.kind()) {
+            case KEY -> key(term, isOfSink);
+            case ROW -> term.text().replace("row of " + pipeline.sourceName() + ".", "row of table ");
+            case SET_ASIDE -> pipeline.onlyReads() ? "--from-config " + term.name() + "=" + term.value() : inFile(term);
+            case TOLERANCE, SIZE_LIMIT -> inFile(term);
+            case FILE_ADVICE -> "";
+            default -> term.text();
+        };
     }
 
-    private static String options(String option, String settings) {
-        return SETTING.matcher(settings)
-                .results()
-                .map(setting -> option + word(setting.group(1)) + "=" + word(setting.group(2)))
-                .collect(Collectors.joining(" "));
+    private String key(Term key, boolean isOfSink) {
+        String source = "sources." + pipeline.sourceName();
+        if (isIn(key, source)) {
+            return ofPart(key, source, sourceArgument, "--from-");
+        }
+        if (isIn(key, sink())) {
+            return ofPart(key, sink(), "TO", "--to-");
+        }
+        return switch (key.name()) {
+            case "parallelism" -> "--parallel";
+            case "type" -> isOfSink ? "--to-type" : "--from-type";
+            case "select" -> inFile(key);
+            default -> OPTIONS.contains(key.name()) ? "--" + key.name() : key.text();
+        };
     }
 
-    private static String word(String yaml) {
-        return ShellText.word(
-                yaml.startsWith("'") ? yaml.substring(1, yaml.length() - 1).replace("''", "'") : yaml);
+    private static String ofPart(Term key, String part, String argument, String option) {
+        String[] path = key.name().substring(part.length()).split("\\.", 3);
+        String name = path.length > 1 ? path[1] : "";
+        String value = key.value() == null ? null : ShellText.word(key.value());
+        if (name.equals("config") && path.length > 2) {
+            return option + "config " + (value == null ? path[2] : ShellText.word(path[2]) + "=" + value);
+        }
+        String typed = name.equals("type") ? option + name : OPTIONS.contains(name) ? "--" + name : argument;
+        return value == null ? typed : typed + " " + value;
+    }
+
+    private String inFile(Term key) {
+        return pipeline.onlyReads() ? key.text() : key + " (in the file of --save)";
+    }
+
+    private String sink() {
+        return "sinks." + pipeline.sinkName();
+    }
+
+    private static boolean isIn(Term key, String part) {
+        return (key.name() + ".").startsWith(part + ".");
     }
 }

@@ -6,6 +6,7 @@ import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.PipelineFile;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +47,11 @@ public final class TemporaryPipeline implements AutoCloseable {
     /** Returns a mistake with arguments and options in place of lines and keys. */
     public PipelineException byArguments(PipelineException mistake) {
         return new PipelineException(
-                mistake.lines().stream().map(this::byArguments).toList());
+                mistake.problems().stream().map(this::byArguments).toList());
     }
 
-    public String byArguments(String line) {
-        return words.apply(line);
+    public Problem byArguments(Problem problem) {
+        return words.apply(problem);
     }
 
     @Override

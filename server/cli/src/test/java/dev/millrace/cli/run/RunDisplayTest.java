@@ -8,6 +8,8 @@ import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Progress;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -29,7 +31,7 @@ class RunDisplayTest {
                 true,
                 null,
                 counts,
-                List.of("The slot is lost"),
+                List.of(Problem.of(Code.OTHER, "The slot is lost")),
                 Set.of(),
                 -1,
                 null,

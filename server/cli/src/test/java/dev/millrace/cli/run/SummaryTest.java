@@ -9,6 +9,8 @@ import dev.millrace.pipeline.declaration.Places;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
 import dev.millrace.pipeline.show.ViewQuery;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,7 @@ class SummaryTest {
                                         1_230,
                                         1,
                                         3,
-                                        List.of("check the zone"),
+                                        List.of(Problem.of(Code.OTHER, "check the zone")),
                                         0,
                                         0,
                                         0),

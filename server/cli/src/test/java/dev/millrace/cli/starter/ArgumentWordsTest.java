@@ -3,24 +3,51 @@ package dev.millrace.cli.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.cli.plugin.LocalPlugins;
+import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ArgumentWordsTest {
 
+    private static final Term LINE = Term.line("p.yaml", 4);
+    private static final ShortFormWords SOURCE = new ShortFormWords("p-a", "sources.source", Map.of());
+    private static final ShortFormWords SINK = new ShortFormWords("p-a", "sinks.target", Map.of());
+
+    static Stream<Arguments> problems() {
+        return Stream.of(
+                Arguments.of(
+                        Code.OTHER.of("{}: warning: {}: is late", LINE, Term.key("sources.source.cursor")),
+                        "warning: --cursor: is late"),
+                Arguments.of(
+                        Code.OTHER.of("{}: {}: is 0", LINE, Term.key("sources.source.config.batch.size")),
+                        "--from-config batch.size: is 0"),
+                Arguments.of(
+                        SINK.apply(Code.OTHER.of(
+                                "{}: {connection.url}: can't connect", SINK.part("task target-0 failed"))),
+                        "TO: can't connect"),
+                Arguments.of(
+                        SINK.apply(Code.OTHER.of("set {auto.create=true} and {db.timezone}")),
+                        "set --to-config auto.create=true --to-config db.timezone=..."),
+                Arguments.of(
+                        SOURCE.apply(Code.OTHER.of("set {field.a b.type=decimal(2)}")),
+                        "set --from-config 'field.a b.type'='decimal(2)'"),
+                Arguments.of(SINK.apply(Code.OTHER.of("{start-again}")), "start again with --fresh"),
+                Arguments.of(
+                        Code.OTHER.of("can't read sources.csv for this table: gone"),
+                        "can't read sources.csv for this table: gone"));
+    }
+
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            p.yaml:4: warning: sources.source.cursor: is late | warning: --cursor: is late
-            p.yaml:4: sources.source.config.batch.size: is 0 | --from-config batch.size: is 0
-            task target-0 failed: sinks.target.url: can't connect | TO: can't connect
-            set sinks.target.config: {auto.create: true, db.timezone: ...} | set --to-config auto.create=true --to-config db.timezone=...
-            set sources.source.config: {'field.a b.type': 'decimal(2)'} | set --from-config 'field.a b.type'='decimal(2)'
-            use --fresh (after apply: millrace offsets reset p-a) | use --fresh
-            can't read sources.csv for this table: gone | can't read sources.csv for this table: gone
-            """)
-    void names_arguments_and_options(String message, String worded) {
+    @MethodSource("problems")
+    void names_arguments_and_options(Problem message, String worded) {
         var input = new GeneratedPipeline.Input(
                 Location.of("jdbc:h2:mem:a", Path.of(""), LocalPlugins.ends(List.of())),
                 GeneratedPipeline.Choices.NONE,
@@ -33,6 +60,6 @@ class ArgumentWordsTest {
                 null);
 
         assertThat(new ArgumentWords(Path.of("p.yaml"), new GeneratedPipeline(input, null), "FROM").apply(message))
-                .isEqualTo(worded);
+                .hasToString(worded);
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,16 @@ class CopySummaryTest {
             boolean through, boolean stopped, long written, long filtered, String outcome) {
         List<Account> parts = List.of(
                 new Account(
-                        "a", Account.Kind.SOURCE, written + filtered, written, filtered, 0, List.of("late"), 0, 0, 0),
+                        "a",
+                        Account.Kind.SOURCE,
+                        written + filtered,
+                        written,
+                        filtered,
+                        0,
+                        List.of(Problem.of(Code.OTHER, "late")),
+                        0,
+                        0,
+                        0),
                 new Account("b", Account.Kind.SINK, written, written, 0, 0, List.of(), 0, 0, 0));
         var report = new RunReport(
                 "copy-1", through, stopped, 2.5, parts, Map.of(), Map.of(), List.of(), "data/copy-1", "", List.of());

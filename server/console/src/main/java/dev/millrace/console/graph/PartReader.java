@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.operations.cluster.groups.GroupSummary;
 import dev.millrace.operations.connectors.Health;
 import dev.millrace.pipeline.deployed.DeployedPart;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Outline;
 import java.util.Map;
@@ -26,7 +27,7 @@ record PartReader(
         Deployment deployment,
         Outline outline,
         Set<String> existing,
-        Map<String, Messages> wordings) {
+        Map<String, ShortFormWords> wordings) {
 
     private static final int WARNINGS_MAX = 5;
 
@@ -49,8 +50,10 @@ record PartReader(
                 existing,
                 id -> group == null ? Set.of() : group.topics().keySet());
         ConnectorType type = deployed.type();
-        Messages wording = wordings.getOrDefault(plan.name(), Messages.UNCHANGED);
-        StatusDetails details = wording.of(worker.statuses().details(plan, type));
+        StatusDetails plain = worker.statuses().details(plan, type);
+        Messages wording =
+                wordings.getOrDefault(plan.name(), ShortFormWords.UNCHANGED).messages(plain.problems());
+        StatusDetails details = wording.of(plain);
         Throughput throughput = Throughput.of(details);
         String className = config.getOrDefault(
                 type == ConnectorType.JOB ? JobConfig.CLASS : ConnectorDefinition.CONNECTOR_CLASS, "");

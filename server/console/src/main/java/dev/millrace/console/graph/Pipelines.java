@@ -6,12 +6,12 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.PlanImage;
 import dev.millrace.connect.worker.ConnectWorker;
-import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.operations.cluster.groups.GroupSummary;
 import dev.millrace.operations.cluster.shared.SharedCluster;
 import dev.millrace.operations.connectors.Owners;
 import dev.millrace.pipeline.PipelineException;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Outline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class Pipelines {
     /** Returns the pipelines that have parts. */
     public List<LivePipeline> read() {
         List<Deployment> present = owners.deployments();
-        Map<String, Messages> wordings = owners.wordings();
+        Map<String, ShortFormWords> wordings = owners.wordings();
         Set<String> topics = cluster.topics()
                 .listing(Deadline.after(TOPICS_WAIT))
                 .map(Map::keySet)

@@ -15,6 +15,7 @@ import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.operations.cluster.Deadline;
 import dev.millrace.operations.cluster.Snapshot;
 import dev.millrace.operations.cluster.shared.SharedCluster;
+import dev.millrace.pipeline.graph.ShortFormWords;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ConnectorViews {
 
     private final ConnectWorker worker;
     private final Snapshot<Map<String, String>> owners;
-    private final Snapshot<Map<String, Messages>> wordings;
+    private final Snapshot<Map<String, ShortFormWords>> wordings;
     private final Snapshot<Map<String, Long>> committedLags;
 
     public ConnectorViews(ConnectWorker worker, SharedCluster cluster, Owners deployments) {
@@ -54,7 +55,7 @@ public final class ConnectorViews {
     public List<ConnectorRow> rows(Caller caller, boolean jobs) {
         Deadline deadline = Deadline.after(WAIT);
         Map<String, String> deployments = known(owners, deadline);
-        Map<String, Messages> words = known(wordings, deadline);
+        Map<String, ShortFormWords> words = known(wordings, deadline);
         Map<String, Long> lags = known(committedLags, deadline);
         List<ConnectorRow> rows = EachConnector.read(worker, name -> {
             StatusDetails details = worker.views().measuredDetails(name);
@@ -89,8 +90,9 @@ public final class ConnectorViews {
                 topics);
     }
 
-    private Shown shown(Caller caller, Map<String, Messages> words, StatusDetails details) {
-        Messages wording = words.getOrDefault(details.name(), Messages.UNCHANGED);
+    private Shown shown(Caller caller, Map<String, ShortFormWords> words, StatusDetails details) {
+        Messages wording =
+                words.getOrDefault(details.name(), ShortFormWords.UNCHANGED).messages(details.problems());
         ConnectorStatus status = worker.status(details.name());
         return ConnectorRecords.showsMessages(caller, worker, details.name(), details.type())
                 ? new Shown(wording.of(status), wording.of(details))

@@ -4,7 +4,6 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.EachConnector;
-import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.connect.worker.deployment.Annotations;
 import dev.millrace.connect.worker.preview.RefusedRows;
 import dev.millrace.operations.cluster.shared.SharedCluster;
@@ -55,20 +54,20 @@ public final class Owners {
     }
 
     /** Returns the wording of each connector's messages. It adds values of rows, so apply it before messages are hidden. */
-    public Map<String, Messages> wordings() {
+    public Map<String, ShortFormWords> wordings() {
         Map<String, String> origins = Deployment.origins(deployments());
         return EachConnector.read(worker, name -> Map.entry(name, wording(name, origins.get(name)))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private Messages wording(String connector, @Nullable String origin) {
+    private ShortFormWords wording(String connector, @Nullable String origin) {
         if (origin == null) {
-            return Messages.UNCHANGED;
+            return ShortFormWords.UNCHANGED;
         }
         var refused = new RefusedRows(worker, connector);
         Map<String, String> names =
                 rows.computeIfAbsent(Map.entry(connector, refused.positions()), key -> refused.names(key.getValue()));
-        return new Messages(new ShortFormWords(connector, origin, names)::apply);
+        return new ShortFormWords(connector, origin, names);
     }
 
     /** Returns the name of the deployment of each connector that has one. */

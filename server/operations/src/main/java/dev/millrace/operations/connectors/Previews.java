@@ -6,11 +6,14 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.preview.Preview;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 
 /** Previews configs with a running worker's plugins and stored secrets. Any thread. */
@@ -66,8 +69,10 @@ public final class Previews {
                             .toList();
         } catch (KafkaException e) {
             // The remedies name options of millrace preview, which the page lacks.
-            throw RequestRefusedException.badRequest(
-                    String.valueOf(e.getMessage()).replaceFirst(", or (raise|set) --[\\w-]+$", ""));
+            throw RequestRefusedException.badRequest(Problem.from(e).text().terms().stream()
+                    .filter(term -> term.kind() != Term.Kind.OPTION_ADVICE)
+                    .map(Term::text)
+                    .collect(Collectors.joining()));
         }
     }
 }

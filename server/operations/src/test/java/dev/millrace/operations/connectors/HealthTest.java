@@ -30,6 +30,7 @@ class HealthTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 trouble,
                 List.of(waitsFor),
                 null,

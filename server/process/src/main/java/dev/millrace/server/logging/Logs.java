@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -52,11 +51,11 @@ public final class Logs {
     }
 
     /** Prints only warnings and errors, without time and logger, until the next change of the destination. */
-    public static void showWarningsAsMessages(UnaryOperator<String> words) {
+    public static void showWarningsAsMessages() {
         hideInformation();
         if (!isConfiguredElsewhere()) {
             var handler = new ConsoleHandler();
-            handler.setFormatter(new MessageFormatter(words));
+            handler.setFormatter(new MessageFormatter());
             replaceHandlers(handler);
         }
     }

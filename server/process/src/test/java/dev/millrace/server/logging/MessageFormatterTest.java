@@ -2,7 +2,6 @@ package dev.millrace.server.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.stream.Stream;
@@ -12,7 +11,7 @@ class MessageFormatterTest {
 
     @Test
     void shows_each_warning_once() {
-        var formatter = new MessageFormatter(UnaryOperator.identity());
+        var formatter = new MessageFormatter();
 
         assertThat(Stream.of("a is text", "b is text", "a is text")
                         .map(message -> formatter.format(new LogRecord(Level.WARNING, message)))

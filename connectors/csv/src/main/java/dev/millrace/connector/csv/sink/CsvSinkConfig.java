@@ -32,8 +32,8 @@ public final class CsvSinkConfig {
         files = new SinkConfig(settings, ".csv-sink", new Stores(settings, opener));
         format = format(files.zone());
         if (writesByteOrderMark() && !format.charset().name().startsWith("UTF-")) {
-            throw new SettingException(
-                    CsvSinkSettings.BYTE_ORDER_MARK, "only Unicode has one: set csv.file.charset=UTF-8");
+            throw SettingException.of(
+                    CsvSinkSettings.BYTE_ORDER_MARK, "only Unicode has one: set {csv.file.charset=UTF-8}");
         }
     }
 

@@ -12,19 +12,17 @@ import dev.millrace.connector.storage.sink.row.Row;
 import dev.millrace.connector.storage.store.local.FileOpener;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.BadRowException;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes a header and lines. A record with new fields adds columns, and begins a file with another header. */
 public final class CsvSinkFormat implements SinkFormat {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CsvSinkFormat.class);
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final byte[] NO_HEADER = {};
 
@@ -33,10 +31,10 @@ public final class CsvSinkFormat implements SinkFormat {
     private final Row row = new Row();
 
     public CsvSinkFormat(Map<String, String> settings, FileOpener opener) {
-        this(settings, opener, LOG::warn);
+        this(settings, opener, warning -> warning.raise());
     }
 
-    public CsvSinkFormat(Map<String, String> settings, FileOpener opener, Consumer<String> warnings) {
+    public CsvSinkFormat(Map<String, String> settings, FileOpener opener, Consumer<Problem> warnings) {
         config = new CsvSinkConfig(settings, opener);
         printer = new RowPrinter(config.rowFormat(), warnings);
     }

@@ -12,6 +12,7 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.rows.connect.WiderTypes;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -40,7 +41,7 @@ public final class CsvSourceFormat implements SourceFormat {
     private final Set<String> checkedColumns = new LinkedHashSet<>();
 
     public CsvSourceFormat(CsvSourceConfig config) {
-        this(config, new ColumnWarnings(LOG::warn));
+        this(config, new ColumnWarnings(warning -> warning.raise()));
     }
 
     public CsvSourceFormat(CsvSourceConfig config, ColumnWarnings warnings) {
@@ -115,8 +116,8 @@ public final class CsvSourceFormat implements SourceFormat {
     @Override
     public void onEmptyInput() {
         if (config.findsTypes()) {
-            LOG.warn(
-                    "{} has no rows that show types, so a table for it has columns of text; field.NAME.type chooses other types",
+            Code.CHANGED_VALUE.warn(
+                    "{} has no rows that show types, so a table for it has columns of text; {field.NAME.type} chooses other types",
                     config().inputPath());
         }
     }

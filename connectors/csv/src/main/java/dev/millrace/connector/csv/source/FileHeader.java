@@ -15,6 +15,7 @@ import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.FileEncoding;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.infer.FoundType;
 import java.io.IOException;
 import java.util.Map;
@@ -84,12 +85,18 @@ record FileHeader(
                 return null;
             }
             if (!(first instanceof CsvRow.Parsed parsed)) {
-                throw new ConnectException(path + ":" + first.line() + ": the header can't be read: "
-                        + ((CsvRow.Malformed) first).reason() + "; see the csv.* settings");
+                throw Code.BAD_ROW.error(
+                        "{}:{}: the header can't be read: {}; see the csv.* settings",
+                        path,
+                        first.line(),
+                        ((CsvRow.Malformed) first).reason());
             }
             if (parsed.columns().length > COLUMNS_MAX) {
-                throw new ConnectException(path + ":" + first.line() + ": the first row has more than " + COLUMNS_MAX
-                        + " columns; check the file's line ends and csv.separator.char");
+                throw Code.BAD_ROW.error(
+                        "{}:{}: the first row has more than {} columns; check the file's line ends and {csv.separator.char}",
+                        path,
+                        first.line(),
+                        COLUMNS_MAX);
             }
             boolean isHeader = config.header().isHeader(parsed.columns());
             columns = config.header().names(parsed.columns(), isHeader);
@@ -128,7 +135,7 @@ record FileHeader(
             boolean hasFolderFields = config.files().hasFolderFields().orElse(false);
             return config.shape(columns, types, hasFolderFields ? FolderFields.of(file.path()) : Map.of());
         } catch (SettingException e) {
-            throw new SettingException(e.setting(), file.path() + ": " + e.reason());
+            throw SettingException.of(e.setting(), "{}: {}", file.path(), e.reason());
         }
     }
 

@@ -7,6 +7,7 @@ import dev.millrace.connector.csv.source.row.NumberFormats;
 import dev.millrace.connector.csv.source.row.RowCells;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.storage.source.config.MalformedRows;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.infer.FoundType;
 import dev.millrace.rows.infer.TypeSearch;
 import java.io.IOException;
@@ -110,7 +111,7 @@ final class TopicTypes {
             boolean doubtsPoints = known.hasDecimalComma()
                     ? header.hasCommas() && !hasDecimalCommas
                     : hasDecimalCommas && known.format() == null && isNew;
-            List<String> settings = doubtsPoints ? pointSettings(name, values) : List.of();
+            List<Text> settings = doubtsPoints ? pointSettings(name, values) : List.of();
             if (!settings.isEmpty()) {
                 found.put(name, FoundType.TEXT);
             } else if (isNew && FoundType.TEXT.equals(found.computeIfAbsent(name, column -> typeOf(column, values)))) {
@@ -122,7 +123,7 @@ final class TopicTypes {
         }
     }
 
-    private List<String> pointSettings(String column, List<String> values) {
+    private List<Text> pointSettings(String column, List<String> values) {
         return fields.setsNumberFormat(column) ? List.of() : NumberFormats.pointSettings(values);
     }
 

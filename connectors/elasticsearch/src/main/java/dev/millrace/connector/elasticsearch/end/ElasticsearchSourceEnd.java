@@ -11,6 +11,7 @@ import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -88,12 +89,12 @@ public final class ElasticsearchSourceEnd extends SourceEnd {
     }
 
     @Override
-    public Optional<String> meet(EndDraft source, EndDraft sink) {
+    public Optional<Text> meet(EndDraft source, EndDraft sink) {
         boolean isRead = sink.end() instanceof ElasticsearchSinkEnd
                 && sink.get(ConnectionSettings.URL).equals(source.get(ConnectionSettings.URL))
                 && sink.topics().stream().anyMatch(topics -> readsTarget(source, topics, sink.get(SinkSettings.INDEX)));
         return isRead
-                ? Optional.of("choose another cluster, or a table: that the source does not read")
+                ? Optional.of(Text.format("choose another cluster, or a {table:} that the source does not read"))
                 : Optional.empty();
     }
 

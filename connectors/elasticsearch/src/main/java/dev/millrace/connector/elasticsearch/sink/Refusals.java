@@ -29,7 +29,7 @@ public final class Refusals {
     public void refuse(SinkRecord record, Object reason) {
         var refused = new RefusedRecord(record, reason);
         if (reporter != null) {
-            refused.reportTo(reporter);
+            refused.reportTo(reporter, null);
         } else if (malformed == Malformed.FAIL) {
             throw Code.BAD_ROW.error(
                     "{}; correct that, or set {tolerance} to set such records aside", refused.problem());

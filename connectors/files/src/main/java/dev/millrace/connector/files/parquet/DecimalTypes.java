@@ -3,6 +3,7 @@ package dev.millrace.connector.files.parquet;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.value.Conversion;
 import dev.millrace.rows.value.Numbers;
@@ -29,7 +30,7 @@ public record DecimalTypes(int variableScale, boolean asText) {
     private static final int INT32_DIGITS = 9;
     private static final int INT64_DIGITS = 18;
 
-    private static final String AS_TEXT = "parquet.decimal.format=string";
+    private static final Text AS_TEXT = Text.format("{parquet.decimal.format=string}");
 
     StoredType stored(Schema schema) {
         boolean isVariable = ConnectTypes.logicalType(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
@@ -40,9 +41,9 @@ public record DecimalTypes(int variableScale, boolean asText) {
             return TextTypes.text(schema).withHint(LogicalType.VARIABLE_SCALE_DECIMAL);
         }
         var type = LogicalTypeAnnotation.decimalType(Math.max(0, scale), precision);
-        String remedy = isVariable
-                ? "; set another parquet.decimal.scale, or " + AS_TEXT
-                : declared <= 0 ? "; set " + AS_TEXT : "";
+        Object remedy = isVariable
+                ? Text.format("; set another {parquet.decimal.scale}, or {}", AS_TEXT)
+                : declared <= 0 ? Text.format("; set {}", AS_TEXT) : "";
         Conversion unscaled = value -> unscaled(
                 Numbers.toDecimal(isVariable ? Objects.requireNonNull(ConnectValues.toJava(schema, value)) : value),
                 type,
@@ -58,14 +59,14 @@ public record DecimalTypes(int variableScale, boolean asText) {
                 value -> fixed((BigInteger) unscaled.apply(value)));
     }
 
-    private static BigInteger unscaled(BigDecimal number, DecimalLogicalTypeAnnotation type, String remedy)
+    private static BigInteger unscaled(BigDecimal number, DecimalLogicalTypeAnnotation type, Object remedy)
             throws ValueException {
         boolean fitsScale =
                 number.scale() <= type.getScale() || number.stripTrailingZeros().scale() <= type.getScale();
         if (!fitsScale
                 || (number.signum() != 0
                         && number.precision() - number.scale() > type.getPrecision() - type.getScale())) {
-            throw new ValueException("has more digits than its column " + type + " holds" + remedy);
+            throw ValueException.of("has more digits than its column {} holds{}", type, remedy);
         }
         return number.setScale(type.getScale()).unscaledValue();
     }

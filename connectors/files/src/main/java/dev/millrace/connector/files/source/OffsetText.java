@@ -3,6 +3,7 @@ package dev.millrace.connector.files.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
-import org.apache.kafka.connect.errors.ConnectException;
 
 /** Shortens the types in a source offset, since each commit stores them. A long text is deflated, in Base64. */
 public final class OffsetText {
@@ -43,7 +43,9 @@ public final class OffsetText {
                             ? inflated(Base64.getDecoder().decode(stored))
                             : stored);
         } catch (IOException | ValueException | IllegalArgumentException e) {
-            throw new ConnectException("the types in a stored offset are damaged; reset the connector's offsets", e);
+            throw Code.STALE_OFFSETS
+                    .of("the types in a stored offset are damaged; {start-again}")
+                    .toException(e);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.ForeignKey;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -121,8 +122,9 @@ public record Catalog(Database database, Dialect dialect, Engine engine) {
         String named = wanted.schema();
         String place = named != null ? named : isCatalog ? connection.getCatalog() : connection.getSchema();
         if (isCatalog && (place == null || place.isEmpty())) {
-            throw new ConnectException("table " + wanted + " is in no database: name one in " + ConnectionConfig.URL
-                    + ", or before the table in table.name.format");
+            throw Code.INVALID_SETTING.error(
+                    "table {} is in no database: name one in {connection.url}, or before the table in {table.name.format}",
+                    wanted);
         }
         List<String> schemas = isCatalog && named == null ? List.of(place) : schemas(handle);
         String schema = place == null ? null : match(place, schemas);

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Problem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -136,7 +137,7 @@ public final class ConnectionConfig {
         } catch (ConnectException e) {
             SQLException failure = Database.cause(e);
             if (!mayBeMissing || failure == null || !dialect.isYetToBeCreated(failure, url())) {
-                throw new SettingException(URL, String.valueOf(e.getMessage()).replace(URL + ": ", ""));
+                throw new SettingException(URL, Problem.from(e));
             }
         }
     }

@@ -3,6 +3,9 @@ package dev.millrace.connector.jdbc.database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Text;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -81,7 +84,7 @@ public final class Database implements AutoCloseable {
     public static Database connect(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
         Database database = new Database(config, idleTimeoutMs, contact);
         try {
-            database.attempt(ConnectionConfig.URL + ": can't connect: ", () -> database.run(handle -> {}));
+            database.attempt(Text.format("{connection.url}: can't connect: "), () -> database.run(handle -> {}));
             return database;
         } catch (RuntimeException | Error e) {
             database.close();
@@ -107,7 +110,7 @@ public final class Database implements AutoCloseable {
      *
      * @throws ConnectException in one line, which begins with {@code failed}
      */
-    public void attempt(String failed, Runnable work) {
+    public void attempt(Object failed, Runnable work) {
         for (int attempt = 1; ; attempt++) {
             try {
                 work.run();
@@ -118,7 +121,7 @@ public final class Database implements AutoCloseable {
                 if (!isTransient(e) || (attempt >= config.attempts() && !waitsOn)) {
                     throw failed(failed, e);
                 }
-                contact.onRetry(this, failed + explain(e));
+                contact.onRetry(this, problem(failed, e));
                 LOG.info(
                         "database not ready, tries again: attempt={} of={} error={}",
                         attempt,
@@ -304,8 +307,15 @@ public final class Database implements AutoCloseable {
         return failure == null ? String.valueOf(e.getMessage()) : config.explain(failure);
     }
 
-    public ConnectException failed(String what, JdbiException e) {
-        return new ConnectException(what + explain(e), shown(e));
+    public ConnectException failed(Object what, JdbiException e) {
+        return problem(what, e).toException(shown(e));
+    }
+
+    private Problem problem(Object what, JdbiException e) {
+        String reason = explain(e);
+        return reason.equals(Dialect.NO_UNIQUE_KEY.toString())
+                ? Problem.of(Code.MISSING_KEY, what, Dialect.NO_UNIQUE_KEY)
+                : Problem.of(isTransient(e) ? Code.UNREACHABLE : Code.OTHER, what, reason);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public interface Dialect {
 
     /** The explanation for an upsert that has nothing to compare. */
-    String NO_UNIQUE_KEY =
-            "the table has no primary key or unique constraint on just the columns of pk.fields, which an"
-                    + " upsert needs; add one, or set insert.mode=insert";
+    Text NO_UNIQUE_KEY = Text.format(
+            "the table has no primary key or unique constraint on just the key's columns, which an upsert needs; add"
+                    + " one, or set {insert.mode=insert}");
 
     /** Returns the value of {@code dialect.name}. The definitions of tables store it, so it must never change. */
     String name();

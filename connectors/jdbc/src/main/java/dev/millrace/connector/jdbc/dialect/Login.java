@@ -1,6 +1,6 @@
 package dev.millrace.connector.jdbc.dialect;
 
-import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -25,8 +25,9 @@ public record Login(String url, ZoneId zone, Map<String, String> given) {
         properties.putAll(given);
         Connection opened = driver.connect(driverUrl, properties);
         if (opened == null) {
-            throw new ConnectException(
-                    ConnectionConfig.URL + ": " + driver.getClass().getName() + " does not take this URL");
+            throw Code.INVALID_SETTING.error(
+                    "{connection.url}: {} does not take this URL",
+                    driver.getClass().getName());
         }
         return opened;
     }
@@ -43,8 +44,8 @@ public record Login(String url, ZoneId zone, Map<String, String> given) {
                     return driver;
                 }
             }
-            throw new ConnectException(
-                    ConnectionConfig.URL + ": no driver takes this URL; put its jar into the plugin's folder");
+            throw Code.INVALID_SETTING.error(
+                    "{connection.url}: no driver takes this URL; put its jar into the plugin's folder");
         }
         ClassNotFoundException missing = null;
         for (String name : classNames) {

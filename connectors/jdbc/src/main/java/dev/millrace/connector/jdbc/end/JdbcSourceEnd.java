@@ -11,6 +11,7 @@ import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class JdbcSourceEnd extends SourceEnd {
     }
 
     @Override
-    public Optional<String> meet(EndDraft source, EndDraft sink) {
+    public Optional<Text> meet(EndDraft source, EndDraft sink) {
         if (!(sink.end() instanceof JdbcSinkEnd)) {
             return Optional.empty();
         }
@@ -82,7 +83,7 @@ public final class JdbcSourceEnd extends SourceEnd {
             SelectedTables.excludeTargets(source, sink);
         }
         return sharesDatabase && SelectedTables.includeTarget(source, sink)
-                ? Optional.of("choose another database, or a table: that the source does not read")
+                ? Optional.of(Text.format("choose another database, or a {table:} that the source does not read"))
                 : Optional.empty();
     }
 

@@ -201,7 +201,7 @@ public final class PostgresDialect implements Dialect {
         return switch (FailureKind.state(failure)) {
             case "28P01", "28000" -> "wrong user name or password for " + shown(url);
             case "3D000" -> "there is no database at " + shown(url) + "; create it first";
-            case "42P10" -> NO_UNIQUE_KEY;
+            case "42P10" -> NO_UNIQUE_KEY.toString();
             default -> Printable.line(message(failure));
         };
     }

@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.ColumnDefinition.UserType;
 import dev.millrace.rows.table.Constraint;
@@ -24,13 +25,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The catalog of PostgreSQL, from version 12. Names in its SQL lack their schema if that is public. */
 final class PostgresEngine extends Engine {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PostgresEngine.class);
 
     private static final String COLUMNS = """
             SELECT a.attname, format_type(a.atttypid, a.atttypmod), a.atttypid,
@@ -383,7 +380,7 @@ final class PostgresEngine extends Engine {
             String name = qualified(type.schema(), type.name());
             String id = typeId(handle, name);
             if (!id.isEmpty() && differs(handle, id, type)) {
-                LOG.warn(
+                Code.TABLE_MISMATCH.warn(
                         "Type {} exists in the target with another definition, so column '{}' may refuse values; alter or rename that type.",
                         Printable.line(name),
                         Printable.line(column.name()));
@@ -484,7 +481,7 @@ final class PostgresEngine extends Engine {
                 .map(Token::inside)
                 .toList();
         if (!labels.contains(label)) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Enum {} gets a new label at its end; in the source it may have another place.",
                     Printable.line(type));
         }

@@ -1,13 +1,16 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
+import dev.millrace.connector.support.RefusedRecord;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -17,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Reports the records that can't be written to the worker, or fails the task where the worker takes none. */
 final class BadRecords {
 
-    private static final String OR_TOLERATE =
-            ", or set errors.tolerance=all and errors.deadletterqueue.topic.name to set such records aside";
+    private static final Text OR_TOLERATE = Text.format(", or set {tolerance} to set such records aside");
+    private static final Term CORRECT = Term.of(Term.Kind.CORRECT_ROW, "correct the record or the table", "");
 
     private final SinkTaskContext context;
     private final JdbcSinkConfig config;
@@ -42,7 +45,7 @@ final class BadRecords {
      *
      * @throws RetriableException while a mirror's row waits for its correction
      */
-    void refuse(SinkRecord record, String reason, Exception cause) {
+    void refuse(SinkRecord record, Object reason, Exception cause) {
         boolean isReplaceable = Mirror.isKeyless(record)
                 || (config.rowRules().primaryKey().usesRecordKey()
                         && config.rowRules().isIdempotent(record));
@@ -51,35 +54,28 @@ final class BadRecords {
                 && !KeylessRows.isDelete(record)
                 && TableSinkContext.of(context).awaitCorrection(record)) {
             context.timeout(config.retryBackoffMs());
-            throw new RetriableException(
-                    place(record) + reason + "; correct the row in its source, or the table" + OR_TOLERATE, cause);
+            Problem problem = Code.BAD_ROW.of(
+                    "{}; correct the row in its source, or the table{}",
+                    new RefusedRecord(record, reason).problem(),
+                    OR_TOLERATE);
+            throw new RetriableException(problem.toString(), problem.toException(cause));
         }
         setAside(record, reason, cause);
     }
 
     /** Reports a record and waits for the result, so that the offset does not pass it before. */
-    void setAside(SinkRecord record, String reason, Exception cause) {
+    void setAside(SinkRecord record, Object reason, Exception cause) {
         if (reported.contains(record)) {
             return;
         }
-        String message = place(record) + reason;
+        var refused = new RefusedRecord(record, reason);
         if (reporter == null) {
-            throw new ConnectException(message + "; correct the record or the table" + OR_TOLERATE, cause);
+            throw Code.BAD_ROW
+                    .of("{}; {}{}", refused.problem(), CORRECT, OR_TOLERATE)
+                    .toException(cause);
         }
-        try {
-            reporter.report(record, new ConnectException(message, cause)).get();
-            reported.add(record);
-        } catch (ExecutionException e) {
-            throw new ConnectException(message + "; it could not be set aside: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ConnectException("stopped while a record was being set aside", e);
-        }
-    }
-
-    private static String place(SinkRecord record) {
-        return "topic " + record.originalTopic() + " partition " + record.originalKafkaPartition() + " offset "
-                + record.originalKafkaOffset() + ": ";
+        refused.reportTo(reporter, cause);
+        reported.add(record);
     }
 
     void endBatch() {

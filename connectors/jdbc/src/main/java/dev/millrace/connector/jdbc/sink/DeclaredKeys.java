@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prepares the rows of a query whose key only the sink knows. The query sends an update as a delete and an insert, and can't keep that
@@ -24,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DeclaredKeys {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DeclaredKeys.class);
     private final Set<TableName> warned = new HashSet<>();
 
     /** Drops the changes before each key's last upsert. A delete would cascade, and lose the columns that only the table has. */
@@ -67,7 +65,7 @@ final class DeclaredKeys {
 
     private void warnOfDuplicate(Target target) {
         if (warned.add(target.table())) {
-            LOG.warn(
+            Code.MISSING_KEY.warn(
                     "A new row has replaced another with the same {} in table {}; if the query's result has both, choose a unique key.",
                     target.identity(),
                     target.table());

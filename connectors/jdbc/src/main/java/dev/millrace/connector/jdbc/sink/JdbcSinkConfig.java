@@ -76,15 +76,16 @@ public final class JdbcSinkConfig {
                             + " needs a primary key: set record_key, record_value or kafka");
         }
         if (deletes() && !rules.primaryKey().usesRecordKey()) {
-            throw new SettingException(SinkSettings.DELETE_ENABLED, "needs pk.mode=record_key");
+            throw SettingException.of(SinkSettings.DELETE_ENABLED, "needs {pk.mode=record_key}");
         }
         if (mode == PrimaryKey.Mode.AUTO && rules.action() == SinkRow.Action.UPDATE) {
             throw new SettingException(
                     SinkSettings.PK_MODE, "update needs a key in each record: set record_key, record_value or kafka");
         }
         if (exactlyOnce() && connector.isBlank()) {
-            throw new SettingException(
-                    SinkSettings.NAME, "needed with exactly.once=true: offsets are stored under the connector's name");
+            throw SettingException.of(
+                    SinkSettings.NAME,
+                    "needed with {exactly.once=true}: offsets are stored under the connector's name");
         }
     }
 

@@ -15,6 +15,7 @@ import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.connect.verify.SinkTarget;
 import dev.millrace.rows.connect.verify.TargetRepair;
 import dev.millrace.rows.connect.verify.TargetRow;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.HandleCallback;
@@ -68,7 +68,8 @@ public final class JdbcTarget implements SinkTarget {
     @Override
     public @Nullable TargetRow expect(SinkRecord record) {
         if (config.rowRules().action() == SinkRow.Action.UPDATE) {
-            throw new ConnectException("with insert.mode=update, the sink does not decide which rows its tables have");
+            throw Code.INVALID_SETTING.error(
+                    "with {insert.mode=update}, the sink does not decide which rows its tables have");
         }
         return TableDescription.isAllOf(record) || call(open -> open.rows().deletesNothing(record))
                 ? null

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,16 +29,12 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a task's {@link Progress} and waiting rows in step with the offsets in the database. With {@code exactly.once} these
  * decide where a partition continues, also when the database has lost commits.
  */
 final class Partitions {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
 
     /** The change of the offsets by one transaction, which may run beside the task's thread. */
     final class Move {
@@ -254,7 +251,7 @@ final class Partitions {
         for (TopicPartition partition : progress.partitions()) {
             Stored stored = storedOf(partition, all, progress.topicId(partition));
             if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {
-                LOG.warn(
+                Code.INCOMPLETE_TARGET.warn(
                         "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
                                 + " where the database stands; synchronous replication prevents that.",
                         partition.topic(),
@@ -293,7 +290,7 @@ final class Partitions {
         SortedSet<Long> vanished = progress.vanished(partition);
         if (!vanished.isEmpty()) {
             stored.forgetWaiting(partition, List.copyOf(vanished));
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "Topic {} partition {} has lost {} records that waited for a foreign key; unless compaction or a filter"
                             + " has removed them, give the topic a longer retention.",
                     partition.topic(),

@@ -3,6 +3,10 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.database.RecordDigest;
 import dev.millrace.connector.jdbc.sink.SinkOffsets.Stored;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.ProblemException;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +18,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides about the partitions with a {@link StaleMark}. One is written from its beginning if no row can double: its records
@@ -23,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * writing continues after them. No row is deleted.
  */
 final class Restarts {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Restarts.class);
 
     /** Compares the first records of a new topic with those of the old one. */
     private final class Comparison {
@@ -135,10 +135,9 @@ final class Restarts {
     private void warnOfOverwriting(StaleMark stale) {
         if (stale.cause() != StaleMark.Cause.OTHER_TABLE && !warnedOfOverwriting) {
             warnedOfOverwriting = true;
-            LOG.warn(
-                    "The target has rows from an earlier run, server or topic. {} and any other new topic"
-                            + " are written from their beginning, so rows that the source has lost meanwhile may stay:"
-                            + " millrace verify finds them, and --repair removes them.",
+            Code.INCOMPLETE_TARGET.warn(
+                    "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"
+                            + " their beginning, so rows that the source has lost meanwhile may stay: millrace verify finds them, and --repair removes them.",
                     stale.partition().topic());
         }
     }
@@ -181,7 +180,7 @@ final class Restarts {
         }
         if (!warnedOfComparing) {
             warnedOfComparing = true;
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "Table {}, and any other without a key whose topic was created again, keeps its rows and gets only the"
                             + " records beyond them, if those before are the same; empty it to have all written again.",
                     table(stale));
@@ -201,7 +200,8 @@ final class Restarts {
     }
 
     private ConnectException refusal(StaleMark stale) {
-        return new ConnectException(stale.explain(config.connector(), table(stale)));
+        return new ProblemException(Problem.of(Code.STALE_OFFSETS, stale.explain(config.connector(), table(stale)))
+                .about(Term.table(stale.partition().topic())));
     }
 
     private String table(StaleMark stale) {

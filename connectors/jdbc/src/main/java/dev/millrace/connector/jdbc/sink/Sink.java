@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -301,7 +302,7 @@ public final class Sink implements TableWriter {
         }
         int retries = config.maxRetries();
         if (!database.waitsForFile(failure) && ++failures > retries) {
-            throw database.failed("given up after " + retries + " retries (max.retries): ", failure);
+            throw database.failed(Text.format("given up after {} retries ({max.retries}): ", retries), failure);
         }
         // The database knows whether a commit succeeded before the connection broke.
         boolean unlocked = reload() && endIdleTransactions();

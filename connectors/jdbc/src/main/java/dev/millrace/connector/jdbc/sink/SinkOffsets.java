@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +27,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
@@ -116,8 +116,8 @@ final class SinkOffsets {
             database.define(definition(), this::findTable);
         }
         if (missing && !findTable()) {
-            throw new ConnectException(
-                    "table " + table + " was created and can't be found; see " + SinkSettings.OFFSETS_TABLE);
+            throw Code.INVALID_SETTING.error(
+                    "table {} was created and can't be found; see {exactly.once.table}", table);
         }
         if (columns.size() < COLUMNS.size() && config.tableRules().evolves()) {
             addColumns();
@@ -164,8 +164,10 @@ final class SinkOffsets {
             } else if (OPTIONAL.contains(column)) {
                 break;
             } else {
-                throw new ConnectException("table " + found.name() + " has no column " + column.name()
-                        + ", which it needs for offsets; name another table with " + SinkSettings.OFFSETS_TABLE);
+                throw Code.INVALID_SETTING.error(
+                        "table {} has no column {}, which it needs for offsets; name another table with {exactly.once.table}",
+                        found.name(),
+                        column.name());
             }
         }
         return names;

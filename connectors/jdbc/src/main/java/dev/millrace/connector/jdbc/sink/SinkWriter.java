@@ -19,6 +19,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -236,7 +237,7 @@ final class SinkWriter implements WaitingWriter {
                     writeHalving(items);
                 }
                 if (!e.isOfValue() || !isMirroredDelete(record)) {
-                    badRecords.refuse(record, e.reason(), e);
+                    badRecords.refuse(record, e, e);
                 }
                 items.add(new Item(record, null));
             } catch (ConnectException e) {
@@ -465,8 +466,10 @@ final class SinkWriter implements WaitingWriter {
                     Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
             badRecords.setAside(
                     row.record(),
-                    Printable.line(reason) + ", and no record has changed that within "
-                            + SinkSettings.FOREIGN_KEY_WAIT_MS + row.remedy(),
+                    Text.format(
+                            "{}, and no record has changed that within {foreign.key.wait.ms}{}",
+                            Printable.line(reason),
+                            row.remedy()),
                     database.shown(refusal.cause()));
         } else {
             return false;
@@ -480,7 +483,7 @@ final class SinkWriter implements WaitingWriter {
         try {
             return rows.make(row.record());
         } catch (RowException e) {
-            badRecords.setAside(row.record(), e.reason(), e);
+            badRecords.setAside(row.record(), e, e);
             attempt(List.of(), List.of(row));
             return null;
         }

@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -37,29 +39,46 @@ record StaleMark(
     }
 
     /** Returns the cause and the remedy, for records that are inserted. */
-    String explain(String connector, String table) {
+    Text explain(String connector, String table) {
         String topic =
                 "topic " + partition().topic() + " partition " + partition().partition();
         long last = mark.next() - 1;
-        String again = "to write its records, empty table " + table
-                + " and start again; to add them to the rows that are"
-                + " there, rename the connector, or reset its offsets (DELETE /connectors/" + connector + "/offsets)";
-        String onward = "set the connector's offset to the topic's end (PATCH /connectors/" + connector + "/offsets)";
+        String offsets = " /connectors/" + connector + "/offsets";
+        Text again = Text.of(
+                "to write its records, empty table " + table + " and start again",
+                Term.of(Term.Kind.FILE_ADVICE, "; to add them to the rows that are there, ", ""),
+                Term.of(Term.Kind.RENAME, "rename the connector, or reset its offsets (DELETE" + offsets + ")", ""));
+        Text onward = Text.format(
+                "set the connector's offset to the topic's end ({})",
+                Term.of(Term.Kind.SET_OFFSETS, "PATCH" + offsets, ""));
         return switch (cause) {
             case OTHER_TOPIC ->
-                topic + " is not the one whose records up to offset " + last + " are in the database: it was deleted"
-                        + " and created again, as by --fresh, and rows without a key would double; " + again;
+                Text.format(
+                        "{} is not the one whose records up to offset {} are in the database: it was deleted and created again,"
+                                + " as by --fresh, and rows without a key would double; {}",
+                        topic,
+                        last,
+                        again);
             case LOST_RECORDS ->
-                topic + " has lost records up to offset " + last + ", which are in the database, as in a crash; "
-                        + onward;
+                Text.format(
+                        "{} has lost records up to offset {}, which are in the database, as in a crash; {}",
+                        topic,
+                        last,
+                        onward);
             case SHORTER_TOPIC ->
-                topic + " ends before offset " + last + ", up to which the database has its records. If it was deleted"
-                        + " and created again, as by --fresh: " + again + ". If it lost its last records in a crash, "
-                        + onward;
+                Text.of(
+                        topic + " ends before offset " + last
+                                + ", up to which the database has its records. If it was deleted and created again, as by --fresh: ",
+                        again,
+                        ". If it lost its last records in a crash, ",
+                        onward);
             case OTHER_TABLE ->
-                topic + " was written to table " + otherTable + " up to offset " + last
-                        + ", and the settings name another table: restore table.name.format, or set exactly.once.table"
-                        + " to a new table to write these records again";
+                Text.format(
+                        "{} was written to table {} up to offset {}, and the settings name another table: restore"
+                                + " {table.name.format}, or set {exactly.once.table} to a new table to write these records again",
+                        topic,
+                        otherTable,
+                        last);
         };
     }
 }

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ record ColumnChange(List<String> added, List<String> removed) {
         }
         String columns = Printable.line(added.toString());
         if (!mayRepeat) {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "The rows of {} that were read before lack their values of the new columns {}; for these, empty its"
                             + " targets and start again from nothing (--fresh)",
                     queries.relation(),
@@ -49,7 +50,7 @@ record ColumnChange(List<String> added, List<String> removed) {
         if (removed.isEmpty()) {
             LOG.info("Reading {} again for its new columns {}", queries.relation(), columns);
         } else {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "The columns {} of {} are gone, and it is read again for the new columns {}; drop the former in its"
                             + " targets, where they keep outdated values",
                     Printable.line(removed.toString()),

@@ -8,6 +8,7 @@ import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.StoredOffsets;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,9 +105,12 @@ public final class DatabaseCheck {
         List<String> names = relation.columnNames();
         for (String column : requiredColumns()) {
             if (!names.contains(column)) {
-                throw new SettingException(
+                throw SettingException.of(
                         SourceSettings.REQUIRED_COLUMNS,
-                        Printable.line(relation + " has no column '" + column + "'; choose one of " + names));
+                        "{} has no column '{}'; choose one of {}",
+                        Printable.line(relation.toString()),
+                        Term.column(column).as(Printable.line(column)),
+                        Printable.line(names.toString()));
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.contract.LogStatus;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +60,8 @@ public final class JdbcSourceTask extends TableSourceTask {
             throw new ConnectException("a mirror needs transactions: set exactly.once.support=required");
         }
         if (config.isMirror && (config.mode != SourceConfig.Mode.AUTO || config.isIncremental())) {
-            throw new ConnectException(
-                    "a mirror reads all rows once for each comparison: set mode=auto and poll.interval.ms=-1, without a cursor");
+            throw Code.INVALID_SETTING.error(
+                    "a mirror reads all rows once for each comparison: set mode=auto and {poll.interval.ms=-1}, without a cursor");
         }
         needsAllTopics = config.mode == SourceConfig.Mode.AUTO;
         queue.start(config.name() + "-read", () -> readTables(config));

@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Problem;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -344,8 +345,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                     .onRetry(
                             party,
                             failure instanceof JdbiException e
-                                    ? "table " + party + " can't be read: " + database.explain(e)
-                                    : String.valueOf(failure.getMessage()));
+                                    ? Problem.from(database.failed("table " + party + " can't be read: ", e))
+                                    : Problem.from(failure));
         }
     }
 

@@ -8,6 +8,9 @@ import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,6 +31,9 @@ final class LogMirror {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogMirror.class);
     private static final long RETRY_MS = 1_000;
+    private static final Problem COMPARES = Code.NO_CHANGE_LOG
+            .of("The mirror compares all rows, which is slower than the database's log")
+            .about(Term.setting(Mirror.ENABLE));
 
     private final SourceConfig config;
     private final ReadAhead<List<SourceEvent>> queue;
@@ -57,6 +63,7 @@ final class LogMirror {
                     var follower = new LogFollower(config, relations, log, heap, outlet, clock)) {
                 follower.start();
                 status.isFollowing = true;
+                COMPARES.withdraw();
                 database.contact().onSuccess(this);
                 while (!queue.isClosed()) {
                     follower.step();
@@ -66,7 +73,7 @@ final class LogMirror {
                 if (!config.workerCompares) {
                     throw Mirror.needsComparisons(String.valueOf(e.getMessage()));
                 }
-                LOG.warn("The mirror compares all rows, which is slower than the database's log: {}", e.getMessage());
+                COMPARES.withText(COMPARES, ": ", e.getMessage()).raise();
                 break;
             } catch (SQLException e) {
                 awaitRetry(database, new ConnectionException(e));
@@ -87,7 +94,7 @@ final class LogMirror {
         if (config.workerCompares) {
             throw new RetriableException(shown.getMessage(), shown.getCause());
         }
-        database.contact().onRetry(this, String.valueOf(shown.getMessage()));
+        database.contact().onRetry(this, Problem.from(shown));
         LOG.info("Reading again: error={}", shown.getMessage());
         queue.awaitClose(RETRY_MS);
         queue.awaitWorker();

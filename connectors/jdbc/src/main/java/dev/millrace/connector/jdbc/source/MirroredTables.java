@@ -7,6 +7,8 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,13 +24,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the tables of a mirror that follows a log in step with the catalog, and stores their states. Log's thread only. */
 final class MirroredTables {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MirroredTables.class);
 
     /** Lists the topics. The state of any other is void, since its changes were left out. */
     static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
@@ -140,7 +138,7 @@ final class MirroredTables {
         if (isFatal) {
             throw refusal;
         }
-        database.contact().onRetry(this, String.valueOf(refusal.getMessage()));
+        database.contact().onRetry(this, Problem.from(refusal));
         versions = null;
     }
 
@@ -190,10 +188,12 @@ final class MirroredTables {
                 .map(MirroredTable::logged)
                 .toList());
         if (!gone.isEmpty()) {
-            warn(Mirror.missingTables(gone));
+            warn(Problem.of(Code.MISSING_TABLE, Mirror.missingTables(gone)));
         }
-        compared.forEach((reason, names) -> warn("Changes of " + TableDiscovery.listed(names)
-                + " arrive later, by comparison instead of the log: " + reason));
+        compared.forEach((reason, names) -> warn(Code.NO_CHANGE_LOG.of(
+                "Changes of {} arrive later, by comparison instead of the log: {}",
+                TableDiscovery.listed(names),
+                reason)));
         definitions.report();
     }
 
@@ -203,9 +203,9 @@ final class MirroredTables {
         out.store(Mirror.tablePartition(table.topic()), table.offset());
     }
 
-    private void warn(String message) {
-        if (warnings.add(message)) {
-            LOG.warn("{}", message);
+    private void warn(Problem warning) {
+        if (warnings.add(warning.toString())) {
+            warning.raise();
         }
     }
 }

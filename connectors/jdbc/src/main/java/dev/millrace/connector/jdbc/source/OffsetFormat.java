@@ -9,6 +9,8 @@ import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -214,9 +216,11 @@ public final class OffsetFormat {
         }
         Object stored = offset.get(ORDER);
         if (!values.isEmpty() && stored != null && !(stored.equals(order) && hasAllValues(offset))) {
-            throw new ConnectException(Printable.line(
-                    "the offset is a position by (" + stored + ") in another mode or order than the present one by ("
-                            + order + "); restore mode and columns, or change the connector's offsets"));
+            throw Code.STALE_OFFSETS.error(
+                    "the offset is a position by ({}) in another mode or order than the present one by ({}); restore mode and columns, or {}",
+                    Printable.line(String.valueOf(stored)),
+                    Printable.line(order),
+                    Term.START_AGAIN.as("change the connector's offsets"));
         }
         return new Position(new Key(values), offset.get(COMPLETED) instanceof Number ms ? ms.longValue() : null);
     }

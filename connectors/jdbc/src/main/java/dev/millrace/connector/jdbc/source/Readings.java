@@ -7,6 +7,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.SourceEvent.Read;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +21,6 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the tables whose rows a log does not tell, one reading at a time, in steps between the log's transactions.
@@ -30,8 +29,6 @@ import org.slf4j.LoggerFactory;
  * query. So a key either has a change in between, which is its present row, or its read row is. Log's thread only.
  */
 final class Readings {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Readings.class);
 
     /** Tells of the end of the worker's comparison. */
     private static final Map<String, String> COMPARED = Map.of(Mirror.PARTITION, "#compared");
@@ -195,7 +192,7 @@ final class Readings {
                 ? Read.Kind.AMID_CHANGES
                 : first.progress.isEmpty() ? Read.Kind.WHOLE : Read.Kind.RESUMED;
         if (kind == Read.Kind.AMID_CHANGES && !workerCompares) {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "All rows of {} are sent again. Rows that have left without an entry in the log stay; a worker of Millrace would delete them.",
                     topics());
         }

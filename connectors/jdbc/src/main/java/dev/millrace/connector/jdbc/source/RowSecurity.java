@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,8 +78,9 @@ public record RowSecurity(SourceConfig config, OffsetStorageReader offsets, Cons
     }
 
     private static ConnectException refusal(String subject) {
-        return new ConnectException("row-level security now applies to " + subject
-                + ", and the mirror would delete the hidden rows from its targets;"
-                + " connect as a user with BYPASSRLS, or set row.security.accept=true");
+        return Code.ACCESS_DENIED.error(
+                "row-level security now applies to {}, and the mirror would delete the hidden rows from its targets;"
+                        + " connect as a user with BYPASSRLS, or set {row.security.accept=true}",
+                subject);
     }
 }

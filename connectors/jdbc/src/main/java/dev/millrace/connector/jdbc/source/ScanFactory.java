@@ -21,6 +21,7 @@ import dev.millrace.connector.jdbc.source.scan.TransactionBarrier;
 import dev.millrace.connector.jdbc.source.scan.Watermark;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.connect.data.Schema;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
@@ -235,9 +235,9 @@ final class ScanFactory {
 
     private Position position(OffsetFormat offsets, boolean hasKeys, Map<String, ?> offset) {
         if (config.mode == SourceConfig.Mode.AUTO && !hasKeys && !offsets.hasOrderOf(offset)) {
-            throw new ConnectException(
-                    "its rows have no key and were read with another cursor, so they would double; restore "
-                            + SourceSettings.CURSOR + ", or empty its targets and start again from nothing (--fresh)");
+            throw Code.STALE_OFFSETS.error(
+                    "its rows have no key and were read with another cursor, so they would double; restore"
+                            + " {cursor.column.name}, or empty its targets and start again from nothing (--fresh)");
         }
         return offsets.read(offset);
     }

@@ -189,9 +189,10 @@ record ScanPlanner(
         List<ResultColumn> columns =
                 columns(config.timestampColumns.columnsOf(table), SourceSettings.TIMESTAMP_COLUMNS);
         if (columns.isEmpty()) {
-            throw new SettingException(
+            throw SettingException.of(
                     SourceSettings.TIMESTAMP_MAPPING,
-                    "has no entry for " + relation + "; add one, or set timestamp.column.name");
+                    "has no entry for {}; add one, or set {timestamp.column.name}",
+                    relation);
         }
         for (ResultColumn column : columns) {
             if (!config.connection.dialect().mixesTypes() && !column.type().isDated()) {

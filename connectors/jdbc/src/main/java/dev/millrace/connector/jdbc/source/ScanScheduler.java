@@ -4,6 +4,9 @@ import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.scan.Scan;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -88,7 +91,9 @@ final class ScanScheduler {
         } catch (AlteredException e) {
             reopen(source);
         } catch (ConnectException e) {
-            throw new ConnectException(source.name() + ": " + e.getMessage(), e);
+            throw Problem.from(e, source.name() + ": " + e.getMessage())
+                    .about(Term.table(source.topic()))
+                    .toException(e);
         }
     }
 
@@ -109,7 +114,7 @@ final class ScanScheduler {
         int retries = config.getInt(SourceSettings.QUERY_RETRIES);
         if (retries >= 0 && failures >= retries && !database.waitsForFile(failure)) {
             throw database.failed(
-                    "given up after " + retries + " retries (" + SourceSettings.QUERY_RETRIES + "): ", failure);
+                    Text.format("given up after {} retries ({query.retry.attempts}): ", retries), failure);
         }
         long pauseMs = Math.min(
                 FIRST_PAUSE_MS << Math.min(failures++, Integer.SIZE), config.getLong(ConnectionConfig.BACKOFF_MS));

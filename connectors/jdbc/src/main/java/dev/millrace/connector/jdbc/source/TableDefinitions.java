@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
@@ -104,7 +105,8 @@ final class TableDefinitions {
                 throw e;
             }
             // The rows can be copied without it, as from a server that only speaks the engine's protocol.
-            LOG.warn("Table {} is copied without its unreadable definition: {}", table.name(), database.explain(e));
+            Code.LEFT_OUT.warn(
+                    "Table {} is copied without its unreadable definition: {}", table.name(), database.explain(e));
             return UnaryOperator.identity();
         }
     }
@@ -117,7 +119,7 @@ final class TableDefinitions {
             if (database.isTransient(e)) {
                 throw e;
             }
-            LOG.warn(
+            Code.LEFT_OUT.warn(
                     "The types of {} can't be read, so a job in SQL takes enums as text: {}",
                     relation,
                     database.explain(e));
@@ -208,7 +210,7 @@ final class TableDefinitions {
                 && MirrorSchedule.of(config.originalsStrings()).follows()) {
             LOG.info("Left out of the copy: {}.", list);
         } else if (list != null) {
-            LOG.warn(
+            Code.LEFT_OUT.warn(
                     "Left out of the copy: {}.{}",
                     list,
                     list.contains("view ") ? " To copy a view's rows, name it among the tables." : "");

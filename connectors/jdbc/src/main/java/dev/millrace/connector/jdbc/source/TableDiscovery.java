@@ -8,6 +8,9 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,13 +26,10 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a task's scans in step with the tables of the database. Reading thread only. */
 final class TableDiscovery {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TableDiscovery.class);
     private static final int LISTED_TABLES_MAX = 10;
 
     private final SourceConfig config;
@@ -69,8 +69,10 @@ final class TableDiscovery {
     void refresh() {
         if (!started && config.waitsForTransactions() && !config.hasLongerDelay()) {
             for (String reason : relations.session().hiddenTransactions()) {
-                warn("Rows of slow transactions may be missed, because " + reason + ", or set " + config.delaySetting()
-                        + " above the time until a transaction's rows show here");
+                warn(Code.LEFT_OUT.of(
+                        "Rows of slow transactions may be missed, because {}, or set {} above the time until a transaction's rows show here",
+                        reason,
+                        Term.setting(config.delaySetting())));
             }
         }
         if (config.query == null) {
@@ -119,9 +121,10 @@ final class TableDiscovery {
         List<String> finished =
                 ordered.stream().filter(Source::isFinished).map(Source::name).toList();
         if (!finished.isEmpty()) {
-            warn(
-                    "Not read again, since an earlier run has copied all rows: " + listed(finished)
-                            + "; for later changes, make it a mirror, set a cursor, or empty the targets and start again from nothing (--fresh)");
+            warn(Code.LEFT_OUT.of(
+                    "Not read again, since an earlier run has copied all rows: {}; for later changes, make it a mirror, set"
+                            + " a cursor, or empty the targets and start again from nothing (--fresh)",
+                    listed(finished)));
         }
     }
 
@@ -136,9 +139,10 @@ final class TableDiscovery {
             limits.add("no later rows are read from " + listed(once));
         }
         if (!limits.isEmpty()) {
-            warn("Without " + (config.cursor().isEmpty() ? "a cursor" : "the column " + Printable.line(config.cursor()))
-                    + ", " + String.join(", and ", limits)
-                    + "; for new and changed rows, a table needs a cursor column with the time of a row's last change");
+            warn(Code.LEFT_OUT.of(
+                    "Without {}, {}; for new and changed rows, a table needs a cursor column with the time of a row's last change",
+                    config.cursor().isEmpty() ? "a cursor" : "the column " + Printable.line(config.cursor()),
+                    String.join(", and ", limits)));
         }
     }
 
@@ -195,20 +199,22 @@ final class TableDiscovery {
         withOwnRowsOnly = own.stream().filter(inheritance::hasOwnRowsOnly).collect(Collectors.toSet());
     }
 
-    static List<String> warningsOf(Inheritance inheritance, List<QualifiedName> tables, Relations relations) {
-        List<String> warnings = new ArrayList<>();
+    static List<Problem> warningsOf(Inheritance inheritance, List<QualifiedName> tables, Relations relations) {
+        List<Problem> warnings = new ArrayList<>();
         Set<TableName> restricted = relations.restricted();
         for (QualifiedName table : tables) {
             if (restricted.contains(table.name())) {
-                warnings.add("Table " + table
-                        + " has row-level security, so only the rows that its policies show to this user are"
-                        + " read; for all rows, connect as a user with BYPASSRLS");
+                warnings.add(Code.LEFT_OUT.of(
+                        "Table {} has row-level security, so only the rows that its policies show to this user are read; for all"
+                                + " rows, connect as a user with BYPASSRLS",
+                        table));
             }
         }
         if (!inheritance.unreadChildren().isEmpty()) {
-            warnings.add("The rows of " + listed(inheritance.unreadChildren())
-                    + " are not read: their parent is read without its"
-                    + " children, since one of those is read too; select all children, or none");
+            warnings.add(Code.LEFT_OUT.of(
+                    "The rows of {} are not read: their parent is read without its children, since one of those is read too;"
+                            + " select all children, or none",
+                    listed(inheritance.unreadChildren())));
         }
         return warnings;
     }
@@ -216,11 +222,14 @@ final class TableDiscovery {
     /** The lack of a table that the user has named is an outage. Others may come and go. */
     private void onDropped(QualifiedName table) {
         requireSteady("table " + table);
-        String message = "Table " + table
-                + " was dropped or renamed, and is not read while it is missing; restore it, or name its successor in the settings";
-        warn(message);
+        Problem gone = Code.MISSING_TABLE
+                .of(
+                        "Table {} was dropped or renamed, and is not read while it is missing; restore it, or name its successor in the settings",
+                        table)
+                .about(Term.table(Objects.requireNonNull(sources.get(table)).topic()));
+        gone.raise();
         if (config.tables.names(table) && !config.readsOnce()) {
-            contact().onRetry(table, message);
+            contact().onRetry(table, gone);
         }
         sources.remove(table);
         dropped.add(table);
@@ -230,7 +239,9 @@ final class TableDiscovery {
         sources.put(table, source);
         if (dropped.remove(table)) {
             contact().onSuccess(table);
-            warn("Table " + table + " is back, and continues at its offset; if it has other rows, reset that offset");
+            Problem.of(Code.MISSING_TABLE, Term.table(source.topic())).withdraw();
+            warn(Code.STALE_OFFSETS.of(
+                    "Table {} is back, and continues at its offset; if it has other rows, reset that offset", table));
         }
     }
 
@@ -251,16 +262,18 @@ final class TableDiscovery {
         if (selected.isEmpty()) {
             String known = "the database has " + listed(all);
             if (!started && !missing.isEmpty()) {
-                throw new SettingException(
+                throw SettingException.of(
                         SourceSettings.WHITELIST,
-                        "no table " + missing + "; " + known
-                                + "; correct the name, or use table.include.list to wait for the table");
+                        "no table {}; {}; correct the name, or use {table.include.list} to wait for the table",
+                        missing,
+                        known);
             }
-            warn("No table matches the settings yet, and " + known + "; create one, or correct the lists of tables");
+            warn(Code.MISSING_TABLE.of(
+                    "No table matches the settings yet, and {}; create one, or correct the lists of tables", known));
         }
         if (!started) {
-            missing.forEach(name -> warn(
-                    "Table " + Printable.line(name) + " does not exist yet; create it, or correct table.whitelist"));
+            missing.forEach(name -> warn(Code.MISSING_TABLE.of(
+                    "Table {} does not exist yet; create it, or correct {table.whitelist}", Printable.line(name))));
         }
         return inheritance;
     }
@@ -278,7 +291,8 @@ final class TableDiscovery {
             if (config.tables.isByName() || config.mode == SourceConfig.Mode.AUTO) {
                 throw e;
             }
-            warn("Table " + table + " is left out; correct this, or name it in table.blacklist: " + e.getMessage());
+            warn(Code.LEFT_OUT.of(
+                    "Table {} is left out; correct this, or name it in {table.blacklist}: {}", table, Problem.from(e)));
             refusals.add(e);
             return Optional.empty();
         }
@@ -296,9 +310,9 @@ final class TableDiscovery {
         }
     }
 
-    private void warn(String message) {
-        if (warnings.add(message)) {
-            LOG.warn("{}", message);
+    private void warn(Problem warning) {
+        if (warnings.add(warning.toString())) {
+            warning.raise();
         }
     }
 }

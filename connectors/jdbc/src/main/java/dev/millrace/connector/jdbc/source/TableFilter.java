@@ -38,7 +38,7 @@ public final class TableFilter {
         included = included(settings::getList);
         excluded = patterns(settings::getList, SourceSettings.BLACKLIST, SourceSettings.EXCLUDE_LIST);
         if (!named.isEmpty() && included.size() > named.size()) {
-            throw new SettingException(SourceSettings.INCLUDE_LIST, "table.whitelist is set too; remove one of them");
+            throw SettingException.of(SourceSettings.INCLUDE_LIST, "{table.whitelist} is set too; remove one of them");
         }
         types = settings.getList(SourceSettings.TABLE_TYPES).stream()
                 .map(type -> type.toUpperCase(Locale.ROOT))
@@ -53,8 +53,9 @@ public final class TableFilter {
         List<String> patterns = settings.apply(SourceSettings.PATTERNS);
         List<Pattern> listed = patterns(settings, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
         if (!patterns.isEmpty() && !listed.isEmpty()) {
-            throw new SettingException(
-                    SourceSettings.PATTERNS, "table.whitelist or table.include.list is set too; remove one of them");
+            throw SettingException.of(
+                    SourceSettings.PATTERNS,
+                    "{table.whitelist} or {table.include.list} is set too; remove one of them");
         }
         return patterns.isEmpty()
                 ? listed

@@ -1,6 +1,8 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +61,11 @@ record TableShare(int task, int taskCount) {
         }
         for (int count = 2; count <= TASKS_MAX; count++) {
             if (count != taskCount && partitions(table, count).stream().anyMatch(begun::contains)) {
-                throw new ConnectException(
-                        "it was begun by " + count + " tasks, and can't be continued by " + taskCount
-                                + ": restore the parallelism, or reset the connector's offsets (in a run or copy, with --fresh)");
+                throw Code.STALE_OFFSETS.error(
+                        "it was begun by {} tasks, and can't be continued by {}: restore {}, or {start-again}",
+                        count,
+                        taskCount,
+                        Term.key("parallelism").as("the parallelism"));
             }
         }
         if (taskCount == 1 || (!shares && begun.isEmpty())) {

@@ -179,12 +179,11 @@ final class TableTopics {
         Form form = (chooses ? formsFor(table, rivals) : Stream.of(Form.PLAIN))
                 .filter(isFree)
                 .findFirst()
-                .orElseThrow(() -> new SettingException(
+                .orElseThrow(() -> SettingException.of(
                         SourceSettings.TOPIC_FORMAT,
-                        "tables " + rivals.stream().map(QualifiedName::toString).collect(Collectors.joining(" and "))
-                                + " would share the topic " + topicOf(table).name() + "; set "
-                                + SourceSettings.TOPIC_FORMAT
-                                + " to ${schema}.${table}, or leave one table out"));
+                        "tables {} would share the topic {}; set {topic.name.format} to ${schema}.${table}, or leave one table out",
+                        rivals.stream().map(QualifiedName::toString).collect(Collectors.joining(" and ")),
+                        topicOf(table).name()));
         claimFor(table, form);
         if (form != Form.PLAIN && form != Form.WITH_HASH && config.owns(table)) {
             renamed.add(table + " as " + topicOf(table).name());

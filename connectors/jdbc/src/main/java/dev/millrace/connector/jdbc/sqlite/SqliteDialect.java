@@ -163,7 +163,7 @@ public final class SqliteDialect implements Dialect {
             return "the file of " + shown(url) + " can't be opened; check its path and its permissions";
         }
         if (message.contains("ON CONFLICT clause does not match")) {
-            return NO_UNIQUE_KEY;
+            return NO_UNIQUE_KEY.toString();
         }
         return Printable.line(message.replaceFirst("^\\[SQLITE_\\w+] +", ""));
     }

@@ -6,6 +6,7 @@ import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,7 +69,11 @@ public abstract class FileSinkEnd extends SinkEnd {
             throw draft.error("table", "the file has its name already: remove one of the names");
         }
         if (draft.topics().size() != 1 || !draft.topics().get(0).isOne()) {
-            throw draft.error("path", "one file can't hold {}: name a folder, or one topic in from:", draft.topics());
+            throw draft.error(
+                    "path",
+                    "one file can't hold {}: name a folder{}",
+                    draft.topics(),
+                    Term.of(Term.Kind.FILE_ADVICE, ", or one topic in from:", ""));
         }
         if (hasFolders(draft)) {
             throw draft.error("path", "one file has no folders by time or field: name a folder");

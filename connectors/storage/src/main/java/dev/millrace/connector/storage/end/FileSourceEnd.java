@@ -12,6 +12,7 @@ import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -173,12 +174,12 @@ public abstract class FileSourceEnd extends SourceEnd {
     }
 
     @Override
-    public Optional<String> meet(EndDraft source, EndDraft sink) {
+    public Optional<Text> meet(EndDraft source, EndDraft sink) {
         List<String> entries = PathList.entries(source.get(FileSettings.INPUT_PATH), any -> true);
         boolean isRead = sink.has(Trait.FILES)
                 && FileSinkEnd.firstFiles(sink, family -> "table")
                         .anyMatch(file -> entries.stream().anyMatch(entry -> reads(source, entry, file)));
-        return isRead ? Optional.of("choose another path") : Optional.empty();
+        return isRead ? Optional.of(Text.of("choose another path")) : Optional.empty();
     }
 
     /** Returns whether an entry of the source's paths would find this file, if it existed. */

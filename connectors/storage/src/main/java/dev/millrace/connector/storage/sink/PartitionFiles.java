@@ -17,16 +17,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes a row for each record of a topic partition. All of its open files are finished together, so that one offset tells which
  * records are in finished files.
  */
 final class PartitionFiles implements PartitionOutput {
-
-    private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
 
     /** The memory of a group's entry without its columns. */
     private static final int GROUP_BYTES = 1 << 10;
@@ -244,7 +240,7 @@ final class PartitionFiles implements PartitionOutput {
     private void warnOfOtherColumns(SinkRecord record) throws BadRowException {
         Optional<String> first = config.fileName().plainName(record);
         if (first.isPresent() && !hasWarnedOfColumns) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "The columns have changed, so {} goes on in {}; read these files together",
                     first.get(),
                     config.fileName().name(record));
@@ -333,7 +329,7 @@ final class PartitionFiles implements PartitionOutput {
         try {
             finishOpen();
         } catch (IOException | ConnectException e) {
-            LOG.warn(
+            Code.UNREACHABLE.warn(
                     "Files given up, their records will be read again: partition={} error={}", partition, e.toString());
             open.giveUp(manifest);
         }

@@ -26,6 +26,6 @@ record RefusedRecords(@Nullable ErrantRecordReporter reporter) {
             Term tolerance = Term.TOLERANCE.as("errors.tolerance=all with errors.deadletterqueue.topic.name");
             throw Code.BAD_ROW.error("{}; {} sets such records aside", refused.problem(), tolerance);
         }
-        refused.reportTo(reporter);
+        refused.reportTo(reporter, null);
     }
 }

@@ -8,6 +8,7 @@ import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.RepeatedKey;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -16,16 +17,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one file with the last row of each key in a topic partition. Each start reads the partition from its beginning, and
  * each new version of the file replaces the one before in one step.
  */
 final class TableFile implements PartitionOutput {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TableFile.class);
 
     static final long NONE = -1;
     private static final byte[] NO_TEXT = {};
@@ -282,7 +279,7 @@ final class TableFile implements PartitionOutput {
                 finishOpen();
             }
         } catch (IOException | ConnectException e) {
-            LOG.warn(
+            Code.UNREACHABLE.warn(
                     "File not replaced, its records will be read again: partition={} error={}",
                     partition,
                     e.toString());

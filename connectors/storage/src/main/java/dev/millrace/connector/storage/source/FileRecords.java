@@ -244,10 +244,14 @@ public final class FileRecords implements Closeable {
         switch (config.onMalformedRow()) {
             case FAIL -> {
                 String place = look.path() + ":" + row.line();
-                Term at = Term.of(Term.Kind.ROW, place, place);
+                Term at = new Term(Term.Kind.ROW, place, config.topic(), place, null);
                 Text cause = Text.of(at, ": malformed row at byte " + row.start() + ": ", reason.explanation());
-                Term skip = Term.of(
-                        Term.Kind.SET_ASIDE, "set malformed.rows to skip or dead-letter", "malformed.rows=skip");
+                Term skip = new Term(
+                        Term.Kind.SET_ASIDE,
+                        "set malformed.rows to skip or dead-letter",
+                        "malformed.rows",
+                        "skip",
+                        null);
                 throw Code.BAD_ROW.error("{}; correct it{}", cause, config.isMirror() ? "" : Text.of(", or ", skip));
             }
             case SKIP -> {

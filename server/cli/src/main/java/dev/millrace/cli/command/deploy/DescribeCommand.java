@@ -12,6 +12,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.cli.deploy.Description;
 import dev.millrace.cli.deploy.Selection;
+import dev.millrace.cli.deploy.WordedStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,6 @@ public final class DescribeCommand extends RestCommand {
                     json.put("notifyWarning", warning);
                     lines.addAll(List.of("", "warning: " + warning));
                 });
-        return new Result(json, lines);
+        return new Result(json, lines, 0, WordedStatus.problems(json).toList());
     }
 }

@@ -12,7 +12,7 @@ import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectorSummary;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.Suspended;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -82,8 +82,8 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
         }
         ApplyReport applied = rollout.send(false);
         if (applied.failed()) {
-            List<Problem> problems = new ArrayList<>(applied.problems());
-            problems.add(Problem.error(
+            List<Diagnostic> problems = new ArrayList<>(applied.problems());
+            problems.add(Diagnostic.error(
                     "",
                     "",
                     "the old results are cleared, and their parts stopped: repeat this command, or use millrace recompute "

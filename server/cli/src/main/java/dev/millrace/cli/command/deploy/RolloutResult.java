@@ -8,7 +8,7 @@ import dev.millrace.cli.deploy.Finding;
 import dev.millrace.cli.deploy.StatusWatch;
 import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -47,13 +47,13 @@ final class RolloutResult {
             StatusWatch watch,
             @Nullable OperationReport recomputed)
             throws InterruptedException {
-        List<Problem> problems = new ArrayList<>(report.problems());
+        List<Diagnostic> problems = new ArrayList<>(report.problems());
         List<StatusWatch.Observed> observed = List.of();
         if (!dryRun && !report.failed()) {
             try {
                 observed = await(report, watch);
             } catch (RestException e) {
-                problems.add(Problem.error("", "", "the connectors' states are unknown: " + e.getMessage()));
+                problems.add(Diagnostic.error("", "", "the connectors' states are unknown: " + e.getMessage()));
             }
         }
         List<Finding> findings =
@@ -70,7 +70,8 @@ final class RolloutResult {
         return new Result(
                 new Json(dryRun, report.changes(), report.topics(), report.repairs(), findings, observed, recomputed),
                 lines,
-                reached && problems.stream().noneMatch(Problem::blocks) ? 0 : 1);
+                reached && problems.stream().noneMatch(Diagnostic::blocks) ? 0 : 1,
+                findings.stream().map(Finding::problem).toList());
     }
 
     /** Includes unchanged connectors, so that a repeated apply does not pass while one is failed. */

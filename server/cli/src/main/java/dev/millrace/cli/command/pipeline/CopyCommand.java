@@ -20,6 +20,8 @@ import dev.millrace.cli.starter.Location;
 import dev.millrace.cli.starter.TemporaryPipeline;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.expiry.Trimming;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +102,7 @@ public final class CopyCommand extends Command {
                             .pipeline())
                     .parallelism()
                     .limits()
-                    .forEach(limit -> invocation.progress("note: " + file.byArguments(limit)));
+                    .forEach(limit -> invocation.progress("note: " + file.byArguments(Problem.of(Code.OTHER, limit))));
             if (save.isPresent()) {
                 save(pipeline, Path.of(save.get()), invocation);
             }

@@ -10,6 +10,7 @@ import dev.millrace.cli.starter.TemporaryPipeline;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,13 +94,13 @@ final class DataOptions {
             Duration timeout,
             Function<PartSample, T> reader)
             throws UsageException, IOException {
-        Logs.showWarningsAsMessages(UnaryOperator.identity());
+        Logs.showWarningsAsMessages();
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
                 DryRun run = DryRunOptions.open(invocation, timeout)) {
             DeclaredConnector source = pipeline.plan(run.ends()).connectors().get(0);
-            UnaryOperator<String> words =
-                    message -> pipeline.byArguments(ShortFormWords.of(source).apply(message));
-            Logs.showWarningsAsMessages(words);
+            UnaryOperator<Problem> words =
+                    problem -> pipeline.byArguments(ShortFormWords.of(source).apply(problem));
+
             return reader.apply(new PartSample(run, source.config(), words));
         }
     }

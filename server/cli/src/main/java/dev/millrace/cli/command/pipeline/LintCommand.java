@@ -10,7 +10,7 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Finding;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.cli.run.RunDescriptions;
-import dev.millrace.connect.deploy.Problem;
+import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.ConnectorCheck;
@@ -75,7 +75,7 @@ public final class LintCommand extends ResultCommand {
                     job -> true,
                     DryRunOptions.localDescriptions(invocation.values("plugin-path"), read));
         } catch (PipelineException e) {
-            return result(0, e.lines().stream().map(Finding::ofFileError).toList());
+            return result(0, e.problems().stream().map(Finding::ofFileError).toList());
         }
         Declaration declaration = plan.declaration();
         DeclarationArgument.requireContent(invocation, declaration);
@@ -84,7 +84,7 @@ public final class LintCommand extends ResultCommand {
                 .filter(connector -> invocation.has("deep") || needsNoConnection(connector, plan.ends()))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
-        List<Problem> problems = ConnectorCheck.lint(
+        List<Diagnostic> problems = ConnectorCheck.lint(
                 worker,
                 plugins,
                 configs,
@@ -135,6 +135,7 @@ public final class LintCommand extends ResultCommand {
                 new Json(connectors, errors, findings),
                 Stream.concat(findings.stream().map(Finding::text), Stream.of(summary))
                         .toList(),
-                errors == 0 ? 0 : 1);
+                errors == 0 ? 0 : 1,
+                findings.stream().map(Finding::problem).toList());
     }
 }

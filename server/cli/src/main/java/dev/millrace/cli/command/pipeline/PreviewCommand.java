@@ -95,7 +95,7 @@ public final class PreviewCommand extends ResultCommand {
         try (DryRun run = DryRunOptions.open(invocation, timeout)) {
             ShortFormWords words = ShortFormWords.of(connector);
             if (words.origin() != null) {
-                Logs.showWarningsAsMessages(words::apply);
+                Logs.showWarningsAsMessages();
             }
             var part = new PartSample(run, connector.config(), words::apply);
             records = part.stages(count, timeout);

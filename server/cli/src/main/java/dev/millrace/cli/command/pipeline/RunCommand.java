@@ -13,6 +13,7 @@ import dev.millrace.cli.run.RunOptions;
 import dev.millrace.cli.run.RunStep;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.report.RunReport;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.StopHook;
@@ -93,7 +94,7 @@ public final class RunCommand extends Command {
     static int run(
             RunOptions options,
             Function<RunReport, List<String>> summary,
-            UnaryOperator<String> words,
+            UnaryOperator<Problem> words,
             RunStep step,
             Invocation invocation)
             throws UsageException, InterruptedException, JsonProcessingException {
@@ -114,7 +115,7 @@ public final class RunCommand extends Command {
                 printed.completeOnTimeout(null, SUMMARY_WAIT_S, TimeUnit.SECONDS)
                         .join();
             });
-            run.wordLines(words);
+            run.wordProblems(words);
             run.accompany(step);
             if (invocation.has("verify")) {
                 run.endWith(verification);
@@ -123,10 +124,10 @@ public final class RunCommand extends Command {
                 run.openConsole();
             }
             try {
-                RunReport report = run.run().worded(words);
+                RunReport report = run.run();
                 report = report.with(summary.apply(report), List.of());
                 if (invocation.has("verify")) {
-                    report = verification.addTo(report, words);
+                    report = verification.addTo(report);
                 }
                 print(report, verification.result(), json, invocation);
                 return report.failed() ? 1 : 0;

@@ -16,7 +16,6 @@ import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +55,13 @@ final class RunVerification implements PipelineRun.LastStep {
         return result;
     }
 
-    RunReport addTo(RunReport report, UnaryOperator<String> words) {
+    RunReport addTo(RunReport report) {
         if (result == null) {
-            return report.with(report.lines(), List.of("not verified: " + words.apply(failure)));
+            return report.with(report.lines(), List.of("not verified: " + failure));
         }
         List<String> lines = new ArrayList<>(report.lines());
         lines.add("");
-        Stream.concat(result.rows().stream(), result.summary().stream().map(words))
+        Stream.concat(result.rows().stream(), result.summary().stream())
                 .map(TerminalText::line)
                 .forEach(lines::add);
         return report.with(

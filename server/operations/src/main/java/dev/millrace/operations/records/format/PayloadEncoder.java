@@ -78,7 +78,7 @@ final class PayloadEncoder {
                 default -> Scalars.write(format, payload.text());
             };
         } catch (ValueException e) {
-            throw refusal(format, e.getMessage().replaceFirst("^the value ", "it "));
+            throw refusal(format, e.innermostField() == null ? "it " + e.reason() : e.getMessage());
         } catch (DataException e) {
             throw refusal(format, PayloadDecoder.withoutTopic(topic, e).replaceFirst("^.*? written as Avro: ", ""));
         }

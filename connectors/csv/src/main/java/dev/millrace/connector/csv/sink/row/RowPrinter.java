@@ -13,6 +13,10 @@ import dev.millrace.rows.connect.Cells;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
@@ -49,7 +53,7 @@ public final class RowPrinter {
 
     private final RowFormat format;
     private final ValueText values;
-    private final Consumer<String> warnings;
+    private final Consumer<Problem> warnings;
     private final Set<List<String>> warned = new HashSet<>();
 
     /** Characters above may be missing in the charset; in Unicode, only halves of surrogate pairs are. */
@@ -59,7 +63,7 @@ public final class RowPrinter {
     private StringBuilder text = new StringBuilder();
 
     /** @param warnings takes one line for each column and cause, when cells will not be read as their values were */
-    public RowPrinter(RowFormat format, Consumer<String> warnings) {
+    public RowPrinter(RowFormat format, Consumer<Problem> warnings) {
         this.format = format;
         this.values = ValueText.plain(format.zone());
         this.warnings = warnings;
@@ -101,7 +105,7 @@ public final class RowPrinter {
             text.insert(0, format.quote()).insert(0, format.quote());
             warnOnce(
                     names.get(0),
-                    "is written as empty text in rows that have only nulls; csv.null.value=\\N keeps null");
+                    "is written as empty text in rows that have only nulls; {csv.null.value=\\N} keeps null");
         }
         return encoded();
     }
@@ -158,9 +162,9 @@ public final class RowPrinter {
         if (!cell.isEmpty() && cell.equals(format.nullText())) {
             // Null as 0 or NaN is a choice to treat both alike.
             if (kind != Kind.NUMBER) {
-                throw new ValueException("has the text that stands for null; set another csv.null.value");
+                throw ValueException.of("has the text that stands for null; set another {csv.null.value}");
             }
-            warnOnce(column, "has the number that stands for null; another csv.null.value keeps them apart");
+            warnOnce(column, "has the number that stands for null; another {csv.null.value} keeps them apart");
         }
         appendCell(cell, kind, column);
     }
@@ -204,7 +208,7 @@ public final class RowPrinter {
             warnOnce(
                     column,
                     "has text that a spreadsheet would run as a formula, which is written with an apostrophe before it;"
-                            + " csv.keep.formulas=true writes it as it is");
+                            + " {csv.keep.formulas=true} writes it as it is");
             guarded = Formulas.GUARD + cell;
             hasQuote |= format.quote() == Formulas.GUARD;
             quoted |= needsQuotes[Formulas.GUARD];
@@ -226,7 +230,7 @@ public final class RowPrinter {
         if (!survives(cell, format.charset())) {
             throw new ValueException(
                     survives(cell, StandardCharsets.UTF_8)
-                            ? "has a character that " + format.charset() + " lacks; see csv.file.charset"
+                            ? Text.format("has a character that {} lacks; see {csv.file.charset}", format.charset())
                             : "has half of a surrogate pair, which is no character");
         }
     }
@@ -246,9 +250,10 @@ public final class RowPrinter {
         }
     }
 
-    private void warnOnce(String column, String problem) {
-        if (warned.size() < WARNINGS_MAX && warned.add(List.of(column, problem))) {
-            warnings.accept(Printable.line("Column '" + column + "' " + problem));
+    private void warnOnce(String column, String template) {
+        if (warned.size() < WARNINGS_MAX && warned.add(List.of(column, template))) {
+            warnings.accept(Code.CHANGED_VALUE.of(
+                    "Column '{}' {}", Term.column(Printable.line(column)), Text.format(template)));
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.millrace.connector.storage.source.format.KeyShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.infer.FoundType;
 import dev.millrace.rows.infer.TypeSearch;
 import java.nio.charset.Charset;
@@ -184,8 +185,8 @@ public final class CsvSourceConfig {
     }
 
     private static SettingException noColumn(String setting, String column, List<String> names) {
-        return new SettingException(
-                setting, "there is no field '" + column + "'; choose among " + String.join(", ", names));
+        return SettingException.of(
+                setting, "there is no field '{}'; choose among {}", Term.column(column), String.join(", ", names));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.infer.FoundType;
 import dev.millrace.rows.value.NumberSymbols;
 import dev.millrace.rows.value.TimeFormat;
@@ -167,7 +168,8 @@ public final class FieldSettings {
         try {
             return new NumberSymbols((char) decimal, thousands == CsvDialect.NONE ? NumberSymbols.NONE : thousands);
         } catch (IllegalArgumentException e) {
-            throw new SettingException(decimalSetting, e.getMessage() + "; see " + thousandsSetting + ", too");
+            throw SettingException.of(
+                    decimalSetting, "{}; see {}, too", e.getMessage(), Term.setting(thousandsSetting));
         }
     }
 

@@ -34,7 +34,7 @@ public record HeaderSettings(
                 ? List.of()
                 : schemas.value().fields().stream().map(Field::name).toList();
         if (!isFirstRow && columns.isEmpty() && ofSchema.isEmpty() && !schemas.findsTypes()) {
-            throw new SettingException(CsvSourceSettings.COLUMNS, "needed when csv.first.row.as.header is false");
+            throw SettingException.of(CsvSourceSettings.COLUMNS, "needed when {csv.first.row.as.header} is false");
         }
         boolean isOpen =
                 !ofSchema.isEmpty() && columns.isEmpty() && !given.containsKey(CsvSourceSettings.FIRST_ROW_AS_HEADER);

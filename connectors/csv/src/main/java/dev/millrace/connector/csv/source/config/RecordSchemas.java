@@ -31,8 +31,7 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
         Schema key = schema(settings, SchemaSettings.KEY_SCHEMA);
         boolean generates = settings.getBoolean(SchemaSettings.GENERATION);
         if (value != null && !settings.getList(DeclaredFields.FIELDS).isEmpty()) {
-            throw new SettingException(
-                    DeclaredFields.FIELDS, "remove it: " + SchemaSettings.VALUE_SCHEMA + " lists the fields already");
+            throw SettingException.of(DeclaredFields.FIELDS, "remove it: {value.schema} lists the fields already");
         }
         List<String> keyFields = settings.getList(CsvSourceSettings.KEY_FIELDS);
         List<String> generatedKey = settings.getList(SchemaSettings.GENERATED_KEY_FIELDS);
@@ -66,10 +65,11 @@ record RecordSchemas(@Nullable Schema value, @Nullable String valueName, KeyShap
     /** Returns the name of the type, as in {@code field.NAME.type}, that makes values for a field. */
     static String typeName(Field field) {
         if (!field.schema().type().isPrimitive()) {
-            throw new SettingException(
+            throw SettingException.of(
                     SchemaSettings.VALUE_SCHEMA,
-                    "field '" + field.name() + "' is of type " + field.schema().type()
-                            + ", which a column can't hold; fields with field.NAME.type can be lists or json");
+                    "field '{}' is of type {}, which a column can't hold; fields with {field.NAME.type} can be lists or json",
+                    field.name(),
+                    field.schema().type());
         }
         return TypeNames.ofConnect(field.schema());
     }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
@@ -8,11 +9,12 @@ final class BadBytes {
 
     private BadBytes() {}
 
-    static String problem(byte[] bytes, int start, int length, Charset charset) {
-        String advice = charset.equals(StandardCharsets.UTF_8)
-                ? "set csv.file.charset, " + likelyCharset(bytes, start, length)
-                : "set csv.file.charset to that of the file";
-        return "bytes that are not " + charset + ": " + advice + ", or csv.encoding.errors=replace";
+    static Text problem(byte[] bytes, int start, int length, Charset charset) {
+        String likely = charset.equals(StandardCharsets.UTF_8)
+                ? ", " + likelyCharset(bytes, start, length)
+                : " to that of the file";
+        return Text.format(
+                "bytes that are not {}: set {csv.file.charset}{}, or {csv.encoding.errors=replace}", charset, likely);
     }
 
     /** Western text has single letters beyond ASCII; all other scripts have several in a row. */

@@ -1,5 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.rows.contract.problem.Text;
+
 /** A row of a file. */
 public sealed interface CsvRow {
 
@@ -20,5 +22,5 @@ public sealed interface CsvRow {
      *
      * @param text the printable part: invalid bytes are replaced, and long lines are cut
      */
-    record Malformed(long offset, long line, String text, String reason) implements CsvRow {}
+    record Malformed(long offset, long line, String text, Text reason) implements CsvRow {}
 }

@@ -121,7 +121,7 @@ public record FieldType(String name, Schema schema, Parse parse, UsualCells usua
         try {
             return parse.value(schema, text);
         } catch (ValueException e) {
-            throw new MalformedRowException(e.reason());
+            throw new MalformedRowException(e.typedReason());
         }
     }
 

@@ -57,11 +57,12 @@ public record FoundCells(
             value = declared.value(schema, text);
         } catch (ValueException e) {
             boolean isNumber = symbols != null && NumberTraits.join(Traits.NONE, text, symbols) != Traits.TEXT;
-            throw unfit(e.reason(), isNumber ? "decimal" : "string");
+            throw unfit(e.typedReason(), isNumber ? "decimal" : "string");
         }
         if (hasOpenPoint && text.endsWith(".000") && THOUSANDS.matcher(text).matches()) {
-            throw new ValueException("has a point that may separate thousands or a fraction, unlike the first"
-                    + " rows (set csv.decimal.char=, and csv.thousands.char=. or csv.decimal.char=.)");
+            throw ValueException.of(
+                    "has a point that may separate thousands or a fraction, unlike the first rows (set {csv.decimal.char=,}"
+                            + " and {csv.thousands.char=.} or {csv.decimal.char=.})");
         } else if (symbols != null) {
             return Numbers.notFinite(text) == null ? checkedNumber(value, symbols.plain(text)) : value;
         } else if (time != null) {
@@ -103,8 +104,8 @@ public record FoundCells(
                 value, "has " + spelling + ", unlike its first rows, and is read as " + found.name(), "string");
     }
 
-    private ValueException unfit(String reason, String wider) {
-        return new ValueException(
-                reason + ", the type of the first rows (field." + field + ".type=" + wider + " would hold it)");
+    private ValueException unfit(Object reason, String wider) {
+        return ValueException.of(
+                "{}, the type of the first rows ({field.{}.type={}} would hold it)", reason, field, wider);
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.rows.contract.problem.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Inexact(Object value, String loss, @Nullable String exactType) {
 
-    String remedy(String field) {
+    Text remedy(String field) {
         return exactType == null
-                ? "make " + field + " a STRING in value.schema"
-                : "set field." + field + ".type=" + exactType;
+                ? Text.format("make {} a STRING in {value.schema}", field)
+                : Text.format("set {field.{}.type={}}", field, exactType);
     }
 }

@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.infer.NumberTraits;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.NumberSymbols;
@@ -37,7 +38,7 @@ record NumberCells(String name, ValueType type, NumberSymbols symbols) implement
                 default -> decimal(schema, symbols.plain(text));
             };
         } catch (NumberFormatException | ValueException e) {
-            throw new ValueException("is no " + name + hint(text));
+            throw ValueException.of("is no {}{}", name, hint(text));
         }
     }
 
@@ -70,13 +71,13 @@ record NumberCells(String name, ValueType type, NumberSymbols symbols) implement
         return FieldType.exact(schema, number);
     }
 
-    private static String hint(String text) {
+    private static Object hint(String text) {
         Double special = Numbers.notFinite(text);
         if (special != null) {
-            return "; only a float holds " + special + ", and csv.null.value=" + text + " makes it null";
+            return Text.format("; only a float holds {}, and {csv.null.value={}} makes it null", special, text);
         }
         if (GROUPED.matcher(text).matches()) {
-            return "; csv.decimal.char and csv.thousands.char tell how numbers are written";
+            return Text.format("; {csv.decimal.char} and {csv.thousands.char} tell how numbers are written");
         }
         return WITH_SIGN.matcher(text).matches()
                 ? "; the field's strip setting removes characters around a number"

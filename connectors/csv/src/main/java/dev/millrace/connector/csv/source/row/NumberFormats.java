@@ -1,5 +1,6 @@
 package dev.millrace.connector.csv.source.row;
 
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.infer.FoundType;
 import dev.millrace.rows.infer.NumberTraits;
 import dev.millrace.rows.infer.Traits;
@@ -19,7 +20,7 @@ public final class NumberFormats {
      * Returns the settings with which values are numbers, although they are text in the default format. Returns several
      * where the values leave it open, as 1,234 does.
      */
-    public static List<String> numberSettings(String column, List<String> values) {
+    public static List<Text> numberSettings(String column, List<String> values) {
         return TypeSearch.isNameOfCode(column) || !typeIn(".", values).equals("string")
                 ? List.of()
                 : Stream.of(",", ".")
@@ -35,10 +36,10 @@ public final class NumberFormats {
     }
 
     /** Returns the settings for both readings of fractions whose points could all separate thousands, as in 1.500; else none. */
-    public static List<String> pointSettings(List<String> values) {
+    public static List<Text> pointSettings(List<String> values) {
         boolean isOpen =
                 typeIn(",.", values).equals("int64") && typeIn(".", values).equals("float64");
-        return isOpen ? List.of(settings(",."), "csv.decimal.char=.") : List.of();
+        return isOpen ? List.of(settings(",."), Text.format("{csv.decimal.char=.}")) : List.of();
     }
 
     /** Returns the simplest format with this decimal separator in which all values are numbers. */
@@ -60,10 +61,11 @@ public final class NumberFormats {
         return Typing.PLAIN_CELLS.typeName(traits, true);
     }
 
-    private static String settings(String signs) {
-        String thousands = "csv.thousands.char=" + signs.substring(1).replace(" ", "32");
+    private static Text settings(String signs) {
+        Text thousands =
+                Text.format("{csv.thousands.char={}}", signs.substring(1).replace(" ", "32"));
         return signs.startsWith(".")
                 ? thousands
-                : "csv.decimal.char=," + (signs.length() > 1 ? " and " + thousands : "");
+                : Text.format("{csv.decimal.char=,}{}", signs.length() > 1 ? Text.of(" and ", thousands) : "");
     }
 }

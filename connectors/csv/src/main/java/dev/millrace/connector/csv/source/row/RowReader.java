@@ -4,6 +4,7 @@ import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.storage.text.CharsetBytes;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.connector.storage.text.Utf16Channel;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -142,7 +143,7 @@ public final class RowReader {
 
     private CsvRow parse() {
         String text = text();
-        String problem = scanner.problem();
+        Text problem = scanner.problem();
         if (problem == null && !dialect.replacesBadBytes() && !isEncoded(text)) {
             problem = BadBytes.problem(scanner.array(), scanner.start(), scanner.length(), dialect.charset());
         }
@@ -156,7 +157,7 @@ public final class RowReader {
                 cells.set(columns);
                 return new CsvRow.Parsed(scanner.offset(), scanner.line(), text, columns);
             } catch (MalformedRowException e) {
-                problem = e.reason();
+                problem = Text.of(e);
                 scanner.cutToFirstLine();
                 text = text();
             }

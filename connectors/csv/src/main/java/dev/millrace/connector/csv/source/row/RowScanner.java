@@ -3,6 +3,7 @@ package dev.millrace.connector.csv.source.row;
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.storage.text.CharsetBytes;
 import dev.millrace.connector.storage.text.Utf16Channel;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -60,7 +61,7 @@ final class RowScanner {
     private int rowStart;
     private int rowEnd;
     private long rowLine;
-    private @Nullable String problem;
+    private @Nullable Text problem;
 
     /** The first bytes of a line that is too long; null for other rows. */
     private byte @Nullable [] head;
@@ -141,7 +142,7 @@ final class RowScanner {
             rowLine = linesBefore + 1;
             int after = scan();
             if (after == UNCLOSED) {
-                problem = "the file ends inside a quoted or escaped column";
+                problem = Text.of("the file ends inside a quoted or escaped column");
                 cutToFirstLine();
                 return true;
             }
@@ -223,7 +224,7 @@ final class RowScanner {
 
     /** Returns the reason why the current row can't be parsed, or null. */
     @Nullable
-    String problem() {
+    Text problem() {
         return problem;
     }
 
@@ -379,7 +380,7 @@ final class RowScanner {
 
     private boolean cutLongRow(boolean endIsFinal) throws IOException {
         if (lineEnd(rowStart) - rowStart <= rowBytesMax) {
-            problem = "a quote is opened and not closed within row.max.bytes=" + rowBytesMax;
+            problem = Text.format("a quote is opened and not closed within {row.max.bytes={}}", rowBytesMax);
             cutToFirstLine();
             return true;
         }
@@ -397,7 +398,7 @@ final class RowScanner {
                 next = afterLineEnd(end);
                 linesBefore++;
                 skipping = false;
-                problem = "the line is longer than row.max.bytes=" + rowBytesMax;
+                problem = Text.format("the line is longer than {row.max.bytes={}}", rowBytesMax);
                 return true;
             }
             next = end;

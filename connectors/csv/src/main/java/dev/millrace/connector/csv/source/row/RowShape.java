@@ -5,6 +5,9 @@ import dev.millrace.connector.storage.source.format.RecordShape;
 import dev.millrace.connector.storage.text.ColumnNames;
 import dev.millrace.connector.storage.text.MalformedRowException;
 import dev.millrace.rows.connect.FieldSetter;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -155,18 +158,17 @@ public final class RowShape {
             Object value = spec.value(fields[field].schema(), text);
             return value instanceof Inexact inexact ? accept(field, inexact, warnings) : value;
         } catch (MalformedRowException e) {
-            throw new MalformedRowException(
-                    spec.hasColumn()
-                            ? "column '" + spec.column() + "' " + e.reason()
-                            : "field '" + spec.name() + "' " + e.reason(),
-                    text);
+            Term name = Term.column(spec.hasColumn() ? spec.column() : spec.name());
+            throw new MalformedRowException(Text.of(spec.hasColumn() ? "column '" : "field '", name, "' ", e), text);
         }
     }
 
     private Object accept(int field, Inexact inexact, ColumnWarnings warnings) throws MalformedRowException {
         if (record.isInKey(fields[field])) {
-            throw new MalformedRowException(inexact.loss() + ", so that different keys could become equal; "
-                    + inexact.remedy(specs[field].name()));
+            throw MalformedRowException.of(
+                    "{}, so that different keys could become equal; {}",
+                    inexact.loss(),
+                    inexact.remedy(specs[field].name()));
         }
         warnings.onInexact(specs[field], inexact);
         return inexact.value();
@@ -174,30 +176,36 @@ public final class RowShape {
 
     private String[] fitted(String[] row) throws MalformedRowException {
         if (!columnNames.fits(row)) {
-            throw new MalformedRowException("has " + row.length + " columns instead of " + columnCount + hint(row));
+            throw MalformedRowException.of("has {} columns instead of {}{}", row.length, columnCount, hint(row));
         }
         String[] fitted = Arrays.copyOf(row, columnCount);
         Arrays.fill(fitted, Math.min(row.length, columnCount), columnCount, "");
         return fitted;
     }
 
-    private String hint(String[] row) {
+    private Object hint(String[] row) {
         if (Arrays.stream(row)
                 .anyMatch(column ->
                         column != null && BLANKS_BEFORE_QUOTE.matcher(column).lookingAt())) {
-            return "; csv.ignore.leading.whitespace=true drops the blanks before quotes";
+            return Text.format("; {csv.ignore.leading.whitespace=true} drops the blanks before quotes");
         }
         return row.length >= 2 * columnCount
-                ? "; when the line above the table is a title, set csv.skip.lines to the number of lines above the header"
+                ? Text.format(
+                        "; when the line above the table is a title, set {csv.skip.lines} to the number of lines above the header")
                 : "";
     }
 
     private static int indexOf(FieldSpec spec, ColumnNames columnNames) {
         int index = columnNames.indexOf(spec.column());
         if (index < 0) {
-            throw new IllegalArgumentException("there is no column '" + spec.column() + "' for field '" + spec.name()
-                    + "'; the columns are: " + String.join(", ", columnNames.names()) + "; field." + spec.name()
-                    + ".column names another one");
+            throw Code.TABLE_MISMATCH
+                    .of(
+                            "there is no column '{}' for field '{}'; the columns are: {}; {field.{}.column} names another one",
+                            spec.column(),
+                            spec.name(),
+                            String.join(", ", columnNames.names()),
+                            spec.name())
+                    .inside(IllegalArgumentException::new);
         }
         return index;
     }

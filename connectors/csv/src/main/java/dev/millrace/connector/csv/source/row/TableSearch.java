@@ -1,6 +1,7 @@
 package dev.millrace.connector.csv.source.row;
 
 import dev.millrace.connector.csv.format.CsvDialect;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,9 +72,14 @@ public record TableSearch(
             above = (int) best.rows().get(best.headerIndex()).line() - 1;
         } else if (looksForTitles() && TitleSearch.isDoubtful(best.rows())) {
             long line = best.rows().get(0).line();
-            throw new IllegalArgumentException(
-                    "line " + line + " names only some of the columns: when it is a title, set" + " csv.skip.lines="
-                            + line + "; when it is the header, set csv.skip.lines=" + (line - 1));
+            throw Code.INVALID_SETTING
+                    .of(
+                            "line {} names only some of the columns: when it is a title, set {csv.skip.lines={}}; when it is the"
+                                    + " header, set {csv.skip.lines={}}",
+                            line,
+                            line,
+                            line - 1)
+                    .inside(IllegalArgumentException::new);
         }
         return new TableStart(best.separator(), above, best.isPadded());
     }

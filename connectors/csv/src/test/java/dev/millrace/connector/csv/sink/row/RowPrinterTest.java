@@ -208,7 +208,7 @@ class RowPrinterTest {
     @Test
     void warns_once_for_each_column_and_cause() throws BadRowException {
         List<String> warnings = new ArrayList<>();
-        RowPrinter printer = new RowPrinter(FORMAT, warnings::add);
+        RowPrinter printer = new RowPrinter(FORMAT, warning -> warnings.add(warning.toString()));
         for (String text : Arrays.asList("=1", "@a", null, null)) {
             Row row = new Row();
             row.put("note", null, text);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connector.csv.format.CsvDialect;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -122,7 +123,7 @@ class RowReaderFormatTest {
             assertThat(rows).hasSize(3);
             assertThat(rows.get(1))
                     .isEqualTo(new CsvRow.Malformed(
-                            4, 2, "\"c\" d,e", "text between a closing quote and the next separator"));
+                            4, 2, "\"c\" d,e", Text.of("text between a closing quote and the next separator")));
             assertThat(rows.get(2)).isInstanceOf(CsvRow.Parsed.class);
         }
 
@@ -138,7 +139,8 @@ class RowReaderFormatTest {
         void gives_up_no_more_than_one_line_for_a_quote_that_is_never_closed() throws IOException {
             RowReader reader = reader("\"a,b\nc,d\ne,f");
             assertThat(reader.next(true))
-                    .isEqualTo(new CsvRow.Malformed(0, 1, "\"a,b", "the file ends inside a quoted or escaped column"));
+                    .isEqualTo(new CsvRow.Malformed(
+                            0, 1, "\"a,b", Text.of("the file ends inside a quoted or escaped column")));
             assertThat(reader.linesBefore()).isEqualTo(1);
             assertThat(Chunks.rest(reader)).hasSize(2).allMatch(CsvRow.Parsed.class::isInstance);
         }
@@ -148,6 +150,7 @@ class RowReaderFormatTest {
             List<CsvRow> rows = Chunks.rest(reader("\"a,b\n" + "c,d\n".repeat(100) + "\"e\",f\n"));
             assertThat(rows).hasSize(102);
             assertThat(((CsvRow.Malformed) rows.get(0)).reason())
+                    .asString()
                     .isEqualTo("a quote is opened and not closed within row.max.bytes=" + ROW_MAX);
             assertThat(rows.subList(1, 102)).allMatch(CsvRow.Parsed.class::isInstance);
         }
@@ -177,7 +180,10 @@ class RowReaderFormatTest {
             assertThat(rows).hasSize(3);
             assertThat(rows.get(1))
                     .isEqualTo(new CsvRow.Malformed(
-                            2, 2, "x".repeat(ROW_MAX), "the line is longer than row.max.bytes=" + ROW_MAX));
+                            2,
+                            2,
+                            "x".repeat(ROW_MAX),
+                            Text.format("the line is longer than {row.max.bytes={}}", ROW_MAX)));
             assertThat(rows.get(2)).extracting(CsvRow::line, CsvRow::offset).containsExactly(3L, 2L + 5 * ROW_MAX + 2);
         }
 
@@ -204,12 +210,14 @@ class RowReaderFormatTest {
             Chunks chunks = new Chunks(new byte[] {'a', (byte) 0xff, ',', 'b', '\n', 'c', '\n'}, 3);
             List<CsvRow> rows = Chunks.rest(reader(chunks, CsvDialect.RFC_4180));
             assertThat(rows.get(0))
-                    .isEqualTo(
-                            new CsvRow.Malformed(
-                                    0,
-                                    1,
-                                    "a\uFFFD,b",
-                                    "bytes that are not UTF-8: set csv.file.charset, most likely to windows-1252, or csv.encoding.errors=replace"));
+                    .isEqualTo(new CsvRow.Malformed(
+                            0,
+                            1,
+                            "a\uFFFD,b",
+                            Text.format(
+                                    "bytes that are not {}: set {csv.file.charset}{}, or {csv.encoding.errors=replace}",
+                                    "UTF-8",
+                                    ", most likely to windows-1252")));
             assertThat(rows.get(1)).isInstanceOf(CsvRow.Parsed.class);
         }
     }

@@ -128,7 +128,7 @@ class RowReaderTest {
                 List<CsvRow> rows = Chunks.rest(reader(dialect(charset, CsvDialect.NONE), bytes, 3));
                 assertThat(rows).hasSize(7);
                 assertThat(((CsvRow.Parsed) rows.get(1)).columns()).containsExactly("1", "ä\n😀");
-                assertThat(((CsvRow.Malformed) rows.get(5)).reason()).contains("not " + charset);
+                assertThat(((CsvRow.Malformed) rows.get(5)).reason()).asString().contains("not " + charset);
                 for (CsvRow row : rows) {
                     String beginning = new String(bytes, (int) row.offset(), 2, charset);
                     assertThat(row.text()).startsWith(beginning);

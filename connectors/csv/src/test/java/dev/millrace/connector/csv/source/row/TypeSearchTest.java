@@ -202,6 +202,7 @@ class TypeSearchTest {
             """)
     void names_the_settings_for_numbers_in_another_format(String values, String settings) {
         assertThat(NumberFormats.numberSettings("c", List.of(values.split("\\|"))))
+                .map(Object::toString)
                 .hasToString(settings);
     }
 }

@@ -19,6 +19,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.type.LogicalType;
 import java.io.IOException;
 import java.util.HashSet;
@@ -32,8 +33,6 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes each record as one line of JSON in UTF-8. Lines name their fields, so another schema needs no new file. */
 public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
@@ -43,7 +42,6 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
     /** A file that consists of its rows. */
     private static final FileLayout LINES = out -> out::write;
 
-    private static final Logger LOG = LoggerFactory.getLogger(JsonLinesSinkFormat.class);
     private static final JsonFactory JSON = new JsonFactoryBuilder()
             .rootValueSeparator("")
             .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
@@ -130,7 +128,7 @@ public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
                 && value instanceof String text
                 && text.strip().equals("null")
                 && warned.add(name)) {
-            LOG.warn(
+            Code.CHANGED_VALUE.warn(
                     "Field '{}' has the JSON document null, which readers can't tell from a missing value",
                     Printable.line(name));
         }

@@ -16,6 +16,8 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.document.DetectedTypes;
 import dev.millrace.rows.connect.document.RecordDecoder;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.HashSet;
@@ -108,7 +110,8 @@ final class TopicSchema {
     private boolean surveyInput() throws UnavailableException {
         FileSurvey survey = survey(new InputFiles(settings.files(), Clock.systemUTC()).listPresent(), null);
         for (String path : types.unseen()) {
-            LOG.warn("The first records have no field '{}'; check the name in its settings", Printable.line(path));
+            Code.INVALID_SETTING.warn(
+                    "The first records have no field '{}'; check the name in its settings", Printable.line(path));
         }
         if (!stored.isEmpty()) {
             OffsetText.unpack(stored, types::addUnobserved);
@@ -149,8 +152,8 @@ final class TopicSchema {
         decoder = null;
         types.accept().forEach((field, type) -> {
             String name = Printable.line(field);
-            LOG.warn(
-                    "Field '{}' is {}, since {}:{} has a value of another kind; field.{}.type chooses another type",
+            Code.CHANGED_VALUE.warn(
+                    "Field '{}' is {}, since {}:{} has a value of another kind; {field.{}.type} chooses another type",
                     name,
                     type,
                     file,
@@ -162,8 +165,9 @@ final class TopicSchema {
     private void onMissingName(String field) {
         if (warned.add(field)) {
             String name = Printable.line(field);
-            LOG.warn(
-                    "The objects in field '{}' differ in their names, and get null for those that they lack; field.{}.type=json keeps them as they are written",
+            Code.CHANGED_VALUE.warn(
+                    "The objects in field '{}' differ in their names, and get null for those that they lack;"
+                            + " {field.{}.type=json} keeps them as they are written",
                     name,
                     name);
         }
@@ -176,7 +180,7 @@ final class TopicSchema {
                 shape = new RecordShape(
                         ofRecord, settings.key(), settings.files().timestampField());
             } catch (IllegalArgumentException e) {
-                throw new MalformedRowException(Printable.line(String.valueOf(e.getMessage())));
+                throw new MalformedRowException(Problem.from(e).edit(Printable::line));
             }
         }
         return shape;

@@ -14,6 +14,7 @@ import dev.millrace.connector.storage.source.format.SourceFormat;
 import dev.millrace.connector.storage.source.offset.FilePosition;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +22,11 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads Parquet files as one table. The footers of the files decide its types before the first row. */
 public final class ParquetSourceFormat implements SourceFormat {
 
     public static final String FILE_NAMES = "(?i).*\\.parquet";
-    private static final Logger LOG = LoggerFactory.getLogger(ParquetSourceFormat.class);
 
     private static final String MAGIC = "PAR1";
     /** The magic at both ends, and the footer's length. */
@@ -128,7 +126,7 @@ public final class ParquetSourceFormat implements SourceFormat {
             throw new ConnectException(path + " lacks the end of a Parquet file; write or copy it again");
         }
         if (!path.equals(awaited)) {
-            LOG.warn("{} lacks the end of a Parquet file, and is read once it has it", path);
+            Code.LEFT_OUT.warn("{} lacks the end of a Parquet file, and is read once it has it", path);
             awaited = path;
         }
         return null;

@@ -10,6 +10,7 @@ import com.github.shyiko.mysql.binlog.event.deserialization.GtidTaggedEventDataD
 import com.github.shyiko.mysql.binlog.io.ByteArrayInputStream;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
@@ -24,13 +25,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns the events of the binary log into those of a {@link ChangeLog}, and moves the position with each one that it returns. */
 final class Transactions {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
 
     /** Bounds a call whose time is over while it passes the events of other tables. */
     private static final int LATE_EVENTS_MAX = 1000;
@@ -248,7 +245,7 @@ final class Transactions {
                 ready.add(new LogEvent.Altered());
             } else if (decoder != null && !hasWarnedOfPartialRows) {
                 hasWarnedOfPartialRows = true;
-                LOG.warn(
+                Code.NO_CHANGE_LOG.warn(
                         "A table is read again whenever the binary log has only parts of its rows, which has happened to {}; let the server and all sessions keep binlog_row_image = 'FULL', without PARTIAL_JSON",
                         map.table());
             }
@@ -321,7 +318,7 @@ final class Transactions {
 
     private void onUnknownChange(String thing) {
         if (!hasWarned) {
-            LOG.warn("All tables are read again, since the binary log has {}", thing);
+            Code.NO_CHANGE_LOG.warn("All tables are read again, since the binary log has {}", thing);
         }
         hasWarned = true;
         transaction.untold.addAll(tables.all());

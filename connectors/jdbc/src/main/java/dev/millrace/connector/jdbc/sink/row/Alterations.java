@@ -12,12 +12,14 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,18 +97,18 @@ public final class Alterations {
         if (!isNullable.getAsBoolean()) {
             return false;
         }
-        LOG.warn(
-                "Column '{}' of table {} allows null from here on, because a record has no value for it;"
-                        + " set auto.evolve=false to refuse such records.",
+        Code.TABLE_MISMATCH.warn(
+                "Column '{}' of table {} allows null from here on, because a record has no value for it; set"
+                        + " {auto.evolve=false} to refuse such records.",
                 Printable.line(column),
                 table);
         return true;
     }
 
     Catalog.Table create(Shape shape) throws RowException, ValueException {
-        List<String> obstacles = obstaclesToCreation(shape);
+        List<Text> obstacles = obstaclesToCreation(shape);
         if (!obstacles.isEmpty() && !rules.creates()) {
-            throw new ConnectException(obstacles.get(0));
+            throw Code.MISSING_TABLE.error("{}", obstacles.get(0));
         }
         if (!obstacles.isEmpty()) {
             throw new RowException(obstacles.get(0));
@@ -137,7 +139,7 @@ public final class Alterations {
         }
         Catalog.Table table = tables.find(shape.table());
         if (table == null) {
-            throw new ConnectException("table " + name + " was created and can't be found; see table.name.format");
+            throw Code.MISSING_TABLE.error("table {} was created and can't be found; see {table.name.format}", name);
         }
         tables.onCreated(table);
         if (!groups.isEmpty()) {
@@ -148,9 +150,9 @@ public final class Alterations {
 
     void evolve(Catalog.Table table, List<Column> missing, Shape shape) throws RowException, ValueException {
         for (Column column : missing) {
-            String obstacle = obstacleToAddition(table, column, shape);
+            Text obstacle = obstacleToAddition(table, column, shape);
             if (obstacle != null && column.key()) {
-                throw new ConnectException(obstacle);
+                throw Code.TABLE_MISMATCH.error("{}", obstacle);
             }
             if (obstacle != null) {
                 throw new RowException(obstacle);
@@ -179,43 +181,54 @@ public final class Alterations {
     }
 
     /** Returns the reasons why a missing table can't be created. */
-    List<String> obstaclesToCreation(Shape shape) {
+    List<Text> obstaclesToCreation(Shape shape) {
         if (!rules.creates()) {
-            return List.of("there is no table " + shape.table() + " for topic "
-                    + shape.record().topic() + "; create it, or set auto.create=true");
+            return List.of(Text.format(
+                    "there is no table {} for topic {}; create it, or set {auto.create=true}",
+                    shape.table(),
+                    Term.table(shape.record().topic())));
         }
         return Stream.concat(
                         shape.table().parts().stream()
-                                .map(part -> tooLong("table", part, "table.name.format or topics.to.tables.mapping")),
+                                .map(part -> tooLong(
+                                        "table",
+                                        part,
+                                        Text.format("{table.name.format} or {topics.to.tables.mapping}"))),
                         shape.inputs().stream().map(input -> tooLong(input.column())))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Optional<String> tooLong(Column column) {
+    private Optional<Text> tooLong(Column column) {
         return tooLong("column", column.name(), "the ReplaceField transform");
     }
 
-    private Optional<String> tooLong(String kind, String name, String remedy) {
+    private Optional<Text> tooLong(String kind, String name, Object remedy) {
         return Optional.ofNullable(dialect.tooLong(name))
-                .map(reason -> "the name of " + kind + " '" + name + "' " + reason + "; shorten it with " + remedy);
+                .map(reason -> Text.format("the name of {} '{}' {}; shorten it with {}", kind, name, reason, remedy));
     }
 
     /** Returns the reason why a table can't get a column; null if it can. */
     @Nullable
-    String obstacleToAddition(Catalog.Table table, Column column, Shape shape) {
+    Text obstacleToAddition(Catalog.Table table, Column column, Shape shape) {
         String lacks = Printable.line("table " + table.name() + " has no column for '" + column.name() + "'");
         if (column.key()) {
-            return lacks + ", which pk.mode and pk.fields make part of the primary key: add it to the"
-                    + " table by hand, let auto.create make another table (table.name.format), or change pk.mode";
+            return Text.format(
+                    "{}, which {pk.mode} and {pk.fields} make part of the primary key: add it to the table by hand, let"
+                            + " {auto.create} make another table ({table.name.format}), or change {pk.mode}",
+                    lacks);
         }
         if (!rules.evolves()) {
-            return lacks + " of topic " + shape.record().topic()
-                    + "; add it, set auto.evolve=true, or leave the field out with fields.whitelist";
+            return Text.format(
+                    "{} of topic {}; add it, set {auto.evolve=true}, or leave the field out with {fields.whitelist}",
+                    lacks,
+                    Term.table(shape.record().topic()));
         }
         if (hasNoValueForOldRows(column) && !rules.addsRequired()) {
-            return lacks + " and can't be given one: rows that are there would have no value; make the"
-                    + " field optional, give it a default, add the column by hand, or set auto.evolve.required=true";
+            return Text.format(
+                    "{} and can't be given one: rows that are there would have no value; make the field optional, give it a"
+                            + " default, add the column by hand, or set {auto.evolve.required=true}",
+                    lacks);
         }
         return tooLong(column).orElse(null);
     }

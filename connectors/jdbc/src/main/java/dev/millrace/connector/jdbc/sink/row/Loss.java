@@ -1,12 +1,14 @@
 package dev.millrace.connector.jdbc.sink.row;
 
+import dev.millrace.rows.contract.problem.Text;
+
 /** The changes of a value that get a warning instead of a refusal. */
 enum Loss {
     ROUNDING(true, "is a binary fraction that the column rounds; widen the column, or send decimals"),
     REPEATED_HOUR(
             true,
-            "is in the hour that db.timezone repeats, where its local time equals that of an hour before;"
-                    + " use a column with time zone, or db.timezone=UTC"),
+            "is in the hour that {db.timezone} repeats, where its local time equals that of an hour before;"
+                    + " use a column with time zone, or {db.timezone=UTC}"),
     JSON_NUMBER(false, "is a document with a number of more than 15 digits, which MySQL rounds; use a LONGTEXT column"),
     /** Gets no warning: in a column of numbers that the user has made, this is the text's meaning. */
     TEXT_AS_NUMBER(false, ""),
@@ -14,11 +16,11 @@ enum Loss {
     NEGATIVE_ZERO(false, "is -0.0, which this database stores as 0; use a text column to keep the sign");
 
     private final boolean mergesKeys;
-    private final String description;
+    private final String template;
 
-    Loss(boolean mergesKeys, String description) {
+    Loss(boolean mergesKeys, String template) {
         this.mergesKeys = mergesKeys;
-        this.description = description;
+        this.template = template;
     }
 
     boolean mergesKeys() {
@@ -26,8 +28,8 @@ enum Loss {
     }
 
     /** Returns cause and remedy, which go on from the column's name. */
-    String description() {
-        return description;
+    Text description() {
+        return Text.format(template);
     }
 
     /** Returns whether a wider column would keep the value. */

@@ -64,6 +64,8 @@ public final class Mismatches {
             ValueType.LOCAL_TIMESTAMP,
             LocalDate.EPOCH.atStartOfDay());
 
+    private static final Term WITH_SELECT = Term.key("select").as("with select");
+
     private final Database database;
     private final Engine engine;
     private final RowRules rules;
@@ -96,19 +98,19 @@ public final class Mismatches {
                 compare(shape, table);
             }
         } catch (RowException | ConnectException e) {
-            refuse("topic " + described.topic() + ": " + e.getMessage());
+            refuse("topic " + described.topic() + ": ", Problem.from(e));
         }
         return found.stream()
                 .map(problem -> problem.about(Term.table(described.originalTopic())))
                 .toList();
     }
 
-    private void refuse(String line) {
-        found.add(Problem.of(Code.TABLE_MISMATCH, Printable.line(line)));
+    private void refuse(Object... parts) {
+        found.add(Problem.of(Code.TABLE_MISMATCH, parts).edit(Printable::line));
     }
 
-    private void warn(String line) {
-        found.add(Problem.of(Code.TABLE_MISMATCH, Printable.line(line)).asWarning());
+    private void warn(Object... parts) {
+        found.add(Problem.of(Code.TABLE_MISMATCH, parts).edit(Printable::line).asWarning());
     }
 
     /** Returns whether only the rows tell the columns of the key, as for most results of jobs. */
@@ -163,9 +165,11 @@ public final class Mismatches {
                     && !mayBeOfKey(column, shape.record())
                     && rules.action() != SinkRow.Action.UPDATE
                     && !tables.relaxes(table.name())) {
-                refuse(place(table.name(), column) + " needs a value, and the rows of "
-                        + shape.record().topic()
-                        + " have no such field; give it a default, allow null, or add the field with select");
+                refuse(
+                        place(table.name(), column) + " needs a value, and the rows of "
+                                + shape.record().topic()
+                                + " have no such field; give it a default, allow null, or add the field ",
+                        WITH_SELECT);
             }
         }
         if (rules.action() == SinkRow.Action.UPSERT
@@ -190,12 +194,13 @@ public final class Mismatches {
                 : TIMES.containsKey(given) && (NUMBERS.contains(type.kind()) || type.kind() == Kind.BOOLEAN);
         if (cannotHold(type, given)
                 || (mixesTimes && samples(given).allMatch(sample -> refuses(type, field.type(), sample)))) {
-            refuse(mismatch + "; change the column's type, or convert the field with select");
+            refuse(mismatch + "; change the column's type, or convert the field ", WITH_SELECT);
         } else if (mixesTimes && type.kind() == Kind.WHOLE_NUMBER) {
-            warn(mismatch
-                    + ", so it gets a count since 1970; change the column's type, or convert the field with select");
+            warn(
+                    mismatch + ", so it gets a count since 1970; change the column's type, or convert the field ",
+                    WITH_SELECT);
         } else if (mayNotHold(type, field.type(), given) && !tables.mayGrow(table, column)) {
-            warn(mismatch + ", so it may refuse values; widen the column, or convert the field with select");
+            warn(mismatch + ", so it may refuse values; widen the column, or convert the field ", WITH_SELECT);
         }
     }
 

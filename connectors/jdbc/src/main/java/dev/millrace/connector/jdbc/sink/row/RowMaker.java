@@ -15,6 +15,8 @@ import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
@@ -28,7 +30,6 @@ import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,17 +132,18 @@ public final class RowMaker {
         for (Shape.Copy copy : mapping.copies()) {
             ColumnValues.Fitting fitting = fitting(target, copy.index(), copy.field());
             if (!Key.isSame(values[copy.index()], value(record, copy.field(), fitting, mapping, copy.index()))) {
-                throw new RowException(place(target, copy.index())
-                        + " has one value in the record's key and another in its value; name another column for the key with pk.fields,"
-                        + " or set pk.mode=record_value, which deletes no rows");
+                throw RowException.of(
+                        "{} has one value in the record's key and another in its value; name another column for the key with"
+                                + " {pk.fields}, or set {pk.mode=record_value}, which deletes no rows",
+                        place(target, copy.index()));
             }
         }
         boolean retracts = given.value() == null && record.value() != null;
         Long equalRows = retracts ? Long.valueOf(0) : KeylessRows.equalRows(record);
         if (equalRows != null) {
             if (!rules.deletes()) {
-                throw new RowException(
-                        "the record deletes a row of table " + target.table() + "; set delete.enabled=true");
+                throw RowException.of(
+                        "the record deletes a row of table {}; set {delete.enabled=true}", target.table());
             }
             DescribedTables described = tables.growing();
             if (described != null && target.keys() == 0) {
@@ -236,7 +238,7 @@ public final class RowMaker {
                     : described
                             .growth()
                             .obstacle(target.table(), target.columns().get(index));
-            throw new RowException(place(target, index) + " " + e.reason() + obstacle, true);
+            throw new RowException(Text.of(place(target, index) + " ", e.typedReason(), obstacle), true);
         }
     }
 
@@ -267,10 +269,10 @@ public final class RowMaker {
             throw new ValueException("needs a wider column");
         }
         if (index < target.keys() && loss.mergesKeys()) {
-            throw new ValueException("is part of the primary key and " + loss.description());
+            throw ValueException.of("is part of the primary key and {}", loss.description());
         }
         if (loss != Loss.TEXT_AS_NUMBER && warnings.add(place(target, index) + loss)) {
-            LOG.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
+            Code.CHANGED_VALUE.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
         }
     }
 
@@ -389,8 +391,9 @@ public final class RowMaker {
                 tables.isSearched(shape, all),
                 RowIds.isReplaced(shape.record()));
         if (rules.action() == SinkRow.Action.UPDATE && !deletes && columns.size() == all.keys()) {
-            throw new ConnectException("table " + target.table()
-                    + ": nothing to update beside the primary key; set insert.mode=upsert, or see fields.whitelist");
+            throw Code.INVALID_SETTING.error(
+                    "table {}: nothing to update beside the primary key; set {insert.mode=upsert}, or see {fields.whitelist}",
+                    target.table());
         }
         if (rules.action() == SinkRow.Action.UPSERT && !deletes && all.keys() > 0 && !target.isSearched()) {
             tables.requireUniqueKey(target);

@@ -17,6 +17,7 @@ import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
@@ -42,13 +43,9 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides which parts of a record go to which columns. Parts without a schema have the types of the settings or of the table. */
 final class Shapes {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Shapes.class);
 
     /** The fields whose default has replaced a null. */
     private final Set<String> defaulted = new HashSet<>();
@@ -75,7 +72,7 @@ final class Shapes {
 
     Shape of(SinkRecord record, boolean withKey) throws RowException {
         if (record.value() == null && !rules.deletes()) {
-            throw new RowException("the record has no value; with delete.enabled=true that deletes its row");
+            throw RowException.of("the record has no value; with {delete.enabled=true} that deletes its row");
         }
         if (record.value() == null && record.key() == null && rules.primaryKey().mode() == PrimaryKey.Mode.AUTO) {
             throw new RowException("the record has neither a key nor a value");
@@ -103,7 +100,7 @@ final class Shapes {
             }
         });
         if (inputs.isEmpty()) {
-            throw new RowException("no field is left to write; see fields.whitelist");
+            throw RowException.of("no field is left to write; see {fields.whitelist}");
         }
         List<String> order =
                 rules.primaryKey().mode() == PrimaryKey.Mode.AUTO ? List.copyOf(value.keySet()) : List.of();
@@ -166,7 +163,7 @@ final class Shapes {
         List<String> names = rules.primaryKey().fields();
         Object key = record.key();
         if (key == null) {
-            throw new RowException("the record has no key, which pk.mode=record_key needs");
+            throw RowException.of("the record has no key, which {pk.mode=record_key} needs");
         }
         if (key instanceof Struct struct && Fields.areIn(key)) {
             Map<String, Input> all = fieldsOf(struct.schema(), SinkRecord::key);
@@ -183,7 +180,7 @@ final class Shapes {
             return inputs;
         }
         if (names.size() > 1) {
-            throw new RowException("the key is a single value: pk.fields must name the one column for it");
+            throw RowException.of("the key is a single value: {pk.fields} must name the one column for it");
         }
         return List.of(keyInput(record, table, KeyPart.WHOLE, names.get(0), value.get(names.get(0))));
     }
@@ -211,8 +208,10 @@ final class Shapes {
             name = keyColumns.byRows(record, table == null).get(0).column();
         }
         if (name == null) {
-            throw new RowException("the key is a single value, and there is no table " + wanted
-                    + " with a primary key of one column: pk.fields must name the one column for it");
+            throw RowException.of(
+                    "the key is a single value, and there is no table {} with a primary key of one column: {pk.fields} must"
+                            + " name the one column for it",
+                    wanted);
         }
         return name;
     }
@@ -222,8 +221,11 @@ final class Shapes {
         for (String name : names) {
             Input input = all.get(name);
             if (input == null) {
-                throw new RowException("the " + part + " has no field '" + name + "', which pk.fields names; it has "
-                        + String.join(", ", all.keySet()));
+                throw RowException.of(
+                        "the {} has no field '{}', which {pk.fields} names; it has {}",
+                        part,
+                        name,
+                        String.join(", ", all.keySet()));
             }
             keys.add(asKey(input));
         }
@@ -240,9 +242,10 @@ final class Shapes {
         }
         String name = fields.valueColumn();
         if (name.isEmpty()) {
-            throw new RowException("the value is " + value.getClass().getSimpleName()
-                    + ", not a struct or map of fields; name its column with string.output.value.column.name,"
-                    + " or use another converter");
+            throw RowException.of(
+                    "the value is {}, not a struct or map of fields; name its column with {string.output.value.column.name},"
+                            + " or use another converter",
+                    value.getClass().getSimpleName());
         }
         return Map.of(name, single(name, table, record.valueSchema(), value, SinkRecord::value));
     }
@@ -285,8 +288,8 @@ final class Shapes {
             return value;
         }
         if (defaulted.add(field.name())) {
-            LOG.warn(
-                    "Field {} is null and is written as its default; replace.null.with.default=false keeps nulls.",
+            Code.CHANGED_VALUE.warn(
+                    "Field {} is null and is written as its default; {replace.null.with.default=false} keeps nulls.",
                     Printable.line(field.name()));
         }
         return field.schema().defaultValue();
@@ -302,15 +305,19 @@ final class Shapes {
         }
         Catalog.Table table = tables.find(wanted);
         if (table == null) {
-            throw new RowException("the value has no schema and there is no table " + wanted
-                    + " to take one from; create the table, or name the types with schemaless.fields");
+            throw RowException.of(
+                    "the value has no schema and there is no table {} to take one from; create the table, or name the types"
+                            + " with {schemaless.fields}",
+                    wanted);
         }
         for (String name : namesOf(value)) {
             if (table.column(name) != null) {
                 inputs.put(name, ofTable(name, entry(SinkRecord::value, name)));
             } else if (fields.includes(name)) {
-                throw new RowException("table " + wanted + " has no column for field '" + name
-                        + "'; add one, or leave the field out with fields.whitelist");
+                throw RowException.of(
+                        "table {} has no column for field '{}'; add one, or leave the field out with {fields.whitelist}",
+                        wanted,
+                        name);
             }
         }
         return inputs;
@@ -343,7 +350,7 @@ final class Shapes {
         Schema.Type type =
                 example == null || example instanceof BigDecimal ? null : ConnectSchema.schemaType(example.getClass());
         if (type == null || !type.isPrimitive()) {
-            throw new RowException("column '" + name + "': no type is known; name it with schemaless.fields");
+            throw RowException.of("column '{}': no type is known; name it with {schemaless.fields}", name);
         }
         return new Input(new Column(name, new SchemaBuilder(type).build(), false), null, source);
     }

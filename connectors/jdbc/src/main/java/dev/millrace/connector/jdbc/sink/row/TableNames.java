@@ -2,9 +2,9 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /**
@@ -43,10 +43,12 @@ public record TableNames(String format, Map<String, String> mapping, boolean nor
         try {
             return TableName.of(split ? format.replace("${topic}", name) : format, name);
         } catch (IllegalArgumentException e) {
-            throw new ConnectException(
-                    "topic " + topic + " names no table: " + e.getMessage()
-                            + "; set table.name.format, or table.name.split=false",
-                    e);
+            throw Code.INVALID_SETTING
+                    .of(
+                            "topic {} names no table: {}; set {table.name.format}, or {table.name.split=false}",
+                            topic,
+                            e.getMessage())
+                    .toException(e);
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -331,7 +332,7 @@ public final class Tables {
                 && database.catalog().indexes(target.table()).values().stream()
                         .allMatch(unique -> Collections.disjoint(unique, target.names()));
         if (lacksKey) {
-            throw new ConnectException("table " + target.table() + ": " + Dialect.NO_UNIQUE_KEY);
+            throw Code.MISSING_KEY.error("table {}: {}", target.table(), Dialect.NO_UNIQUE_KEY);
         }
     }
 

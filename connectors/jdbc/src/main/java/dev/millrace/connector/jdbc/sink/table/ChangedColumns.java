@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.util.Collection;
 import java.util.List;
@@ -15,16 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows the changes of a mirror's source that are no growth, in the columns that the sink has made. The mirror sends all rows again
  * after each, so a new column gets the values of old rows too. No value is dropped, and a task may die after any statement.
  */
 public final class ChangedColumns {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ChangedColumns.class);
 
     private static final Pattern ATTRIBUTE_NAME = Pattern.compile("^AS |(?<=\\(|, )(\\w+|\"[^\"]*\") ");
 
@@ -112,7 +109,7 @@ public final class ChangedColumns {
     private void setAside(Catalog.Table table, MadeColumn column, String followed) {
         String name = statements.oldName(column.name(), taken -> table.column(taken) != null);
         rename(table.name(), column, name);
-        LOG.warn(
+        Code.TABLE_MISMATCH.warn(
                 "Column '{}' of table {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",
                 Printable.line(column.name()),
                 table.name(),
@@ -132,7 +129,7 @@ public final class ChangedColumns {
     public void removeDefault(TableName table, TableColumn column) {
         JdbiException refusal = statements.attempt(handle -> engine.removeDefault(handle, table, column));
         if (refusal != null) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Column '{}' of table {} is not in its source, and new rows get its default; remove that by hand: {}",
                     Printable.line(column.name()),
                     table,

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ public final class ColumnGrowth {
         boolean isWider = engine.fragments().isType(ofSource.type())
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
         if (!isWider && warned.add(List.of(table, column.name()))) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Column '{}' of table {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
                     Printable.line(column.name()),
                     table,
@@ -277,7 +278,7 @@ public final class ColumnGrowth {
                     : Printable.line("view " + String.join(" and view ", views))
                             + " reads it: drop that, run again, and create it afterwards";
             refusals.put(List.of(table, column.name()), reason);
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Column '{}' of table {} can't grow to hold a new value; {}{}",
                     name,
                     table,
@@ -291,7 +292,7 @@ public final class ColumnGrowth {
             return true;
         }
         if (wider.type().kind() == ColumnType.Kind.TEXT && column.type().kind() != ColumnType.Kind.TEXT) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Column '{}' of table {} is text from here on, because {} can't hold a new value. Earlier rows have the database's own text for theirs.",
                     name,
                     table,

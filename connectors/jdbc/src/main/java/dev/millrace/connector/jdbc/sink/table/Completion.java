@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.Constraint;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -146,7 +147,7 @@ public final class Completion {
     private void reportOmissions() {
         String list = omissions.take();
         if (list != null && warnings.add(list)) {
-            LOG.warn("Left out in the target: {}.", list);
+            Code.LEFT_OUT.warn("Left out in the target: {}.", list);
         }
     }
 

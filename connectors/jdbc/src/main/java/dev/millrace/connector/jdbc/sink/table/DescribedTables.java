@@ -11,6 +11,7 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.ResultKey;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Sequence;
 import dev.millrace.rows.table.TableDefinition;
@@ -28,8 +29,6 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Places and creates tables by their sources' definitions, and notes whose they are. Task's thread only. */
 public final class DescribedTables {
@@ -49,8 +48,6 @@ public final class DescribedTables {
             boolean keepsConstraints,
             boolean separatesKeys,
             UnaryOperator<String> setting) {}
-
-    private static final Logger LOG = LoggerFactory.getLogger(DescribedTables.class);
 
     private final Statements statements;
     private final Engine engine;
@@ -115,7 +112,7 @@ public final class DescribedTables {
         List<String> keys =
                 growth.maker(table) == null ? List.of() : new Suspension(statements, notes).removeKeysTo(table);
         if (!keys.isEmpty()) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "The foreign keys {} are dropped, since table {} gets deletes before the changes of other tables.",
                     Printable.line(keys.toString()),
                     table);
@@ -149,7 +146,7 @@ public final class DescribedTables {
         List<String> grants = statements.database().call(handle -> engine.grants(handle, table));
         if (!statements.hasRows(table) && statements.attempt("DROP TABLE " + quoted) == null) {
             formerGrants.put(table, grants);
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "The empty table {} is made again, because {}; give it your indexes again, and check its grants.",
                     table,
                     cause);
@@ -157,7 +154,7 @@ public final class DescribedTables {
         }
         TableName old = oldName(table);
         statements.database().defineAll(handle -> Engine.execute(handle, renaming(table, old.table())));
-        LOG.warn(
+        Code.TABLE_MISMATCH.warn(
                 "Table {} is made again, because {}. The former one is {}: move your views, grants and own rows from it, and drop it.",
                 table,
                 cause,
@@ -232,7 +229,7 @@ public final class DescribedTables {
             return ofSource;
         }
         if (!isBegun && note == null && warned.add(wanted)) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "The rows of {} go to the existing table {}; to keep their schema, create that table in it.",
                     ofSource,
                     usual.name());
@@ -333,7 +330,7 @@ public final class DescribedTables {
                     && table.primaryKey().isEmpty()
                     && !ResultKey.isKeyOf(record)
                     && statements.hasRows(table.name())) {
-                LOG.warn(
+                Code.INCOMPLETE_TARGET.warn(
                         "Table {} has no key, and rows from a copy with other settings; if these are the same rows, they double: empty it, and start again from nothing (--fresh).",
                         table.name());
             }
@@ -369,7 +366,7 @@ public final class DescribedTables {
         DefinedTable defined = definedIn(record);
         TableNote old = notes.of(wanted);
         if (old != null && old.filled() && statements.find(old.name()) == null) {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "Table {} was dropped, and gets only the records that come next; for the earlier ones, start again from nothing (--fresh).",
                     table.name());
         }

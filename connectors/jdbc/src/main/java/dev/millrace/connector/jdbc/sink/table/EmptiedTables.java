@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,8 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the tables that have lost all their rows while the sink was stopped.
@@ -23,8 +22,6 @@ import org.slf4j.LoggerFactory;
  * rewinds all partitions in one transaction. So no task waits for another, and no second rewind repeats rows.
  */
 public final class EmptiedTables {
-
-    private static final Logger LOG = LoggerFactory.getLogger(EmptiedTables.class);
 
     private final Statements statements;
     private final TableNotes notes;
@@ -92,12 +89,13 @@ public final class EmptiedTables {
 
     private static void report(TableNote note, String cause, boolean rewrites) {
         if (rewrites) {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
                     note.name(),
                     cause);
         } else {
-            LOG.warn("Table {} was {}, and gets only new records; --fresh writes all rows again.", note.name(), cause);
+            Code.INCOMPLETE_TARGET.warn(
+                    "Table {} was {}, and gets only new records; --fresh writes all rows again.", note.name(), cause);
         }
     }
 }

@@ -5,22 +5,19 @@ import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.Constraint;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.JdbiException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Indexes the tables of queries' results, which have no primary key, since a group may be null. The index is unique unless it would
  * refuse long values. Its name tells its columns.
  */
 public final class KeyIndexes {
-
-    private static final Logger LOG = LoggerFactory.getLogger(KeyIndexes.class);
 
     private static final String PREFIX = "millrace_key_";
 
@@ -55,7 +52,7 @@ public final class KeyIndexes {
                         + dialect.quote(table.name())
                         + " (" + String.join(", ", parts) + ")");
         if (!hasKey(table)) {
-            LOG.warn(
+            Code.MISSING_KEY.warn(
                     "Table {} gets no index on {}, so each change reads it whole: {}",
                     table.name(),
                     Printable.line(key.toString()),

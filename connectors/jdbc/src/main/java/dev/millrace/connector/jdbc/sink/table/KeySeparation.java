@@ -5,9 +5,8 @@ import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import org.jdbi.v3.core.JdbiException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Splits a column of the primary key that a field has shared with the record's key, when a row shows that they were equal by chance.
@@ -15,8 +14,6 @@ import org.slf4j.LoggerFactory;
  * misses the field's column, so a task may die after any statement.
  */
 public final class KeySeparation {
-
-    private static final Logger LOG = LoggerFactory.getLogger(KeySeparation.class);
 
     private final Statements statements;
     private final ColumnGrowth growth;
@@ -40,13 +37,13 @@ public final class KeySeparation {
             Engine.execute(handle, statements.renaming(table.name(), shared.name(), keyName));
         });
         if (refusal == null) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Table {} has its key in the column '{}' from here on, because a row has another value in '{}'.",
                     table.name(),
                     keyName,
                     Printable.line(shared.name()));
         } else {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Table {} can't get a column for its key: {}",
                     table.name(),
                     statements.database().explain(refusal));

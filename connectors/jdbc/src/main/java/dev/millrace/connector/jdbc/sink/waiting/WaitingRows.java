@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.waiting;
 
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,16 +14,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The waiting rows of a task. Later records of their partitions go on, except those that change the same rows. A task without
  * waiting rows takes no lock. Task's thread only.
  */
 public final class WaitingRows implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(WaitingRows.class);
 
     /** The pause between attempts while no records arrive; other programs may write the parents. */
     private static final long QUIET_PAUSE_MS = 1_000;
@@ -209,7 +206,7 @@ public final class WaitingRows implements AutoCloseable {
             } else if (row.state == WaitingRow.State.BLOCKED
                     && patience.isLong(nowMs - row.sinceMs)
                     && warned.add(row.table())) {
-                LOG.warn(
+                Code.INCOMPLETE_TARGET.warn(
                         "Rows of table {} have long been waiting for records of table {}; check that the sink gets those.",
                         row.table(),
                         row.awaitedTable());

@@ -1,12 +1,11 @@
 package dev.millrace.connector.jdbc.source.query;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One task's share of the heap. The more source tasks a JVM runs, the smaller are their pages and fetches. A row that exceeds a
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeapShare implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HeapShare.class);
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     /** The driver, the record and the converter each copy a row, some several times. */
@@ -69,7 +67,7 @@ public final class HeapShare implements AutoCloseable {
                 }
                 if (waitedMs >= WARNING_MS && !warned) {
                     warned = true;
-                    LOG.warn(
+                    Code.OUT_OF_MEMORY.warn(
                             "A wide row of {} waits for memory that another JDBC source holds; resume or stop paused ones",
                             relation);
                 }

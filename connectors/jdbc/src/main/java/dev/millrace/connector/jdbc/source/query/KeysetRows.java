@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.connector.jdbc.source.scan.ScannedRow;
 import dev.millrace.connector.jdbc.source.scan.SortedRows;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,13 +18,9 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads the rows of a relation with {@link KeysetQueries}, within the task's {@link HeapShare}. Only groups have wide rows. */
 public final class KeysetRows implements SortedRows {
-
-    private static final Logger LOG = LoggerFactory.getLogger(KeysetRows.class);
 
     private final Relations relations;
     private final Session session;
@@ -147,9 +144,9 @@ public final class KeysetRows implements SortedRows {
     private void warnOfLargeGroup() {
         if (owesWarning) {
             owesWarning = false;
-            LOG.warn(
+            Code.MISSING_KEY.warn(
                     "Many rows of {} have no key that tells them apart, so a failure among them repeats some; add a primary"
-                            + " key, or set pk.fields",
+                            + " key, or set {pk.fields}",
                     queries.relation());
         }
     }

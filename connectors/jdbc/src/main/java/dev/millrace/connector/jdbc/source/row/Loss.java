@@ -1,5 +1,7 @@
 package dev.millrace.connector.jdbc.source.row;
 
+import dev.millrace.rows.contract.problem.Text;
+
 /** The ways in which a field's type changes a value, each with its remedy. */
 enum Loss {
     FRACTION("has fractions of a second that its field cuts off", Loss.EXACT_TIMES),
@@ -9,19 +11,27 @@ enum Loss {
     ZERO_DATE_IN_TARGET(
             "has the date 0000-00-00, which arrives as null", "correct it in the source if its targets need a date"),
     SKIPPED_TIME(
-            "has times that the clocks of db.timezone skip, which its field moves forward",
-            "correct db.timezone, or " + Loss.EXACT_TIMES),
-    ROUNDING("has decimals that its field rounds", "set numeric.mapping=none");
+            "has times that the clocks of {db.timezone} skip, which its field moves forward",
+            "correct {db.timezone}, or " + Loss.EXACT_TIMES),
+    ROUNDING("has decimals that its field rounds", "set {numeric.mapping=none}");
 
-    private static final String EXACT_TIMES = "set timestamp.granularity=exact";
+    private static final String EXACT_TIMES = "set {timestamp.granularity=exact}";
 
     /** Goes on from the column's name. */
-    final String effect;
+    private final String effectTemplate;
 
-    final String remedy;
+    private final String remedyTemplate;
 
-    Loss(String effect, String remedy) {
-        this.effect = effect;
-        this.remedy = remedy;
+    Loss(String effectTemplate, String remedyTemplate) {
+        this.effectTemplate = effectTemplate;
+        this.remedyTemplate = remedyTemplate;
+    }
+
+    Text effect() {
+        return Text.format(effectTemplate);
+    }
+
+    Text remedy() {
+        return Text.format(remedyTemplate);
     }
 }

@@ -11,6 +11,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.FieldSetter;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -27,8 +28,6 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the rows of one table or query as structs, and warns once of each column whose values its field can't hold. The field then
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RowReader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RowReader.class);
     private static final int SHAPES_MAX = 64;
     private static final JsonWriter JSON = new JsonWriter(ValueText.COMPACT);
 
@@ -208,17 +206,17 @@ public final class RowReader {
         }
         String name = Printable.line(column.name()) + " of " + (table == null ? "the query" : "table " + table);
         if (loss == null) {
-            LOG.warn(
+            Code.CHANGED_VALUE.warn(
                     "Column {} has values that its field can't hold, so their records have another type for it; convert the"
                             + " column in a query if all records need one schema",
                     name);
         } else if (keyColumns.contains(column.name())) {
-            LOG.warn(
+            Code.CHANGED_VALUE.warn(
                     "Key column {} has values that its field would change, so their records have another type for it; {}",
                     name,
-                    loss.remedy);
+                    loss.remedy());
         } else {
-            LOG.warn("Column {} {}; {}", name, loss.effect, loss.remedy);
+            Code.CHANGED_VALUE.warn("Column {} {}; {}", name, loss.effect(), loss.remedy());
         }
     }
 

@@ -1,17 +1,14 @@
 package dev.millrace.connector.jdbc.source.scan;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a table once by a timestamp. Rows of today's date, of the last second and of the future are beyond the watermark: other
  * rows may still come before them, so the position must not pass them. They are read without moving it, or a warning says so.
  */
 public final class FinalScan implements Scan {
-
-    private static final Logger LOG = LoggerFactory.getLogger(FinalScan.class);
 
     private final String name;
     private final Scan settled;
@@ -50,9 +47,9 @@ public final class FinalScan implements Scan {
             rest = scanAfter.apply(cursor.position());
         } else {
             if (cursor.hasLaterRows()) {
-                LOG.warn(
-                        "Rows of {} with today's date, or with a time of the last seconds or in the future, are not read yet;"
-                                + " a later run reads them. For local times, set db.timezone to their zone",
+                Code.LEFT_OUT.warn(
+                        "Rows of {} with today's date, or with a time of the last seconds or in the future, are not read yet; a"
+                                + " later run reads them. For local times, set {db.timezone} to their zone",
                         name);
             }
             rest = settled;

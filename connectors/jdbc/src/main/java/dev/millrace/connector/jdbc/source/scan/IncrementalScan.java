@@ -1,10 +1,9 @@
 package dev.millrace.connector.jdbc.source.scan;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads new and changed rows in the order of their keys, and misses none when transactions commit in another order. A round:
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class IncrementalScan implements Scan {
 
-    private static final Logger LOG = LoggerFactory.getLogger(IncrementalScan.class);
     private static final long PAUSE_MS_MIN = 10;
     private static final long PAUSE_MS_MAX = 1_000;
     private static final long WARNING_MS = 30_000;
@@ -104,7 +102,8 @@ public final class IncrementalScan implements Scan {
         String cause = barrier.cause();
         if (waitedMs >= WARNING_MS && cause != null && !cause.equals(warnedCause)) {
             warnedCause = cause;
-            LOG.warn("New rows of {} are held back by {}; end that transaction if it is forgotten", name, cause);
+            Code.LEFT_OUT.warn(
+                    "New rows of {} are held back by {}; end that transaction if it is forgotten", name, cause);
         }
     }
 

@@ -1,13 +1,10 @@
 package dev.millrace.connector.jdbc.source.scan;
 
+import dev.millrace.rows.contract.problem.Code;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Ends a round at the highest committed value: all lower ones have been handed out already. */
 public final class IncrementingWatermark implements Watermark {
-
-    private static final Logger LOG = LoggerFactory.getLogger(IncrementingWatermark.class);
 
     private final String name;
     private final SortedRows rows;
@@ -33,7 +30,7 @@ public final class IncrementingWatermark implements Watermark {
         Key highest = watchesForRestart ? rows.lastKey(Range.from(Key.NONE)) : null;
         if (highest != null && highest.isBelow(position)) {
             watchesForRestart = false;
-            LOG.warn(
+            Code.STALE_OFFSETS.warn(
                     "The incrementing column of {} ends at {}, below the offset {}; reset the offset if its numbers have begun again",
                     name,
                     highest.values(),

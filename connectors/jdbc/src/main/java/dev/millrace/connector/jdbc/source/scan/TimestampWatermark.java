@@ -1,16 +1,13 @@
 package dev.millrace.connector.jdbc.source.scan;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Ends a round before the present of the database's clock, less a delay. */
 public final class TimestampWatermark implements Watermark {
-
-    private static final Logger LOG = LoggerFactory.getLogger(TimestampWatermark.class);
 
     /** More than clocks differ, and less than time zones do. */
     private static final Duration FUTURE = Duration.ofMinutes(10);
@@ -45,9 +42,8 @@ public final class TimestampWatermark implements Watermark {
             futureCheckAt = now.plus(FUTURE);
             if (rows.lastKey(Range.from(Key.of(column.valueAt(futureCheckAt)))) != null) {
                 futureCheckAt = Instant.MAX;
-                LOG.warn(
-                        "Rows of {} have timestamps in the future and are not read until then; set db.timezone to the zone"
-                                + " in which they are written",
+                Code.LEFT_OUT.warn(
+                        "Rows of {} have timestamps in the future and are not read until then; set {db.timezone} to the zone in which they are written",
                         name);
             }
         }

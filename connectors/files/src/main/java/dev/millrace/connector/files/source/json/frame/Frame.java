@@ -20,7 +20,7 @@ public record Frame(
         int length,
         long offset,
         long line,
-        @Nullable String problem) {
+        @Nullable Object problem) {
 
     static final String NO_OBJECT = "is no JSON object";
 

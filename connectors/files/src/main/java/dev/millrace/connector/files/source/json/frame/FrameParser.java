@@ -38,7 +38,7 @@ public final class FrameParser {
             json.nextToken();
             return readWhole(reading, json);
         } catch (ValueException e) {
-            throw new MalformedRowException(e.getMessage());
+            throw new MalformedRowException(e);
         } catch (StreamConstraintsException | NumberFormatException e) {
             throw new MalformedRowException(
                     String.valueOf(e.getMessage()).contains("nesting depth")

@@ -3,6 +3,7 @@ package dev.millrace.connector.files.source.json.frame;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.Charset;
@@ -110,10 +111,12 @@ public final class FrameReader {
         return switch (length) {
             case ObjectScan.TOO_LONG ->
                 malformed(
-                        "is longer than row.max.bytes=" + rules.bytesMax()
-                                + (isInArray || rules.recordsField() != null
+                        Text.format(
+                                "is longer than {row.max.bytes={}}{}",
+                                rules.bytesMax(),
+                                isInArray || rules.recordsField() != null
                                         ? ""
-                                        : " (json.records.field takes the records out of an envelope)"),
+                                        : Text.format(" ({json.records.field} takes the records out of an envelope)")),
                         isInArray);
             case ObjectScan.INCOMPLETE ->
                 rules.endIsFinal() ? malformed("lacks a closing quote or bracket", false) : null;
@@ -229,7 +232,7 @@ public final class FrameReader {
         return frame;
     }
 
-    private @Nullable Frame malformed(String problem, boolean isElement) throws IOException {
+    private @Nullable Frame malformed(Object problem, boolean isElement) throws IOException {
         long offset = text.offset();
         long line = text.lines() + 1;
         var bad = new BadText(text, rules.goesOn());

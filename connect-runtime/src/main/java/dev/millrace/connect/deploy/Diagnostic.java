@@ -1,0 +1,76 @@
+package dev.millrace.connect.deploy;
+
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * A finding about a connector. An error prevents the whole deployment.
+ *
+ * @param connector empty for a finding about the whole request
+ * @param setting empty for a finding about the whole connector
+ * @param problem the message as a value
+ */
+public record Diagnostic(String connector, String setting, Severity severity, String message, Problem problem) {
+    public Diagnostic {
+        problem = problem == null ? Problem.of(Code.OTHER, message) : problem; // Workers of earlier releases send none.
+    }
+
+    public Diagnostic(String connector, String setting, Severity severity, Problem problem) {
+        this(
+                connector,
+                setting,
+                severity,
+                problem.toString(),
+                new Problem(problem.code(), problem.subject(), severity != Severity.ERROR, problem.text()));
+    }
+
+    /** The weight of a finding. */
+    public enum Severity {
+        ERROR,
+        /** An error in a strict check, otherwise a warning. */
+        UNKNOWN_SETTING,
+        WARNING
+    }
+
+    public static Diagnostic error(String connector, String setting, String message) {
+        return new Diagnostic(
+                connector,
+                setting,
+                Severity.ERROR,
+                Problem.of(setting.isEmpty() ? Code.OTHER : Code.INVALID_SETTING, message));
+    }
+
+    /** Returns the error for a failed call, with its consequence before the cause. */
+    public static Diagnostic failure(String connector, String consequence, RuntimeException cause) {
+        return error(
+                connector, "", consequence + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    }
+
+    public static Diagnostic warning(String connector, Object message) {
+        return new Diagnostic(connector, "", Severity.WARNING, Problem.of(Code.OTHER, message));
+    }
+
+    public static Diagnostic of(String connector, Problem problem) {
+        return new Diagnostic(connector, "", problem.isWarning() ? Severity.WARNING : Severity.ERROR, problem);
+    }
+
+    /** Returns this finding as an error or a warning. */
+    public Diagnostic judged(boolean strict) {
+        return severity == Severity.UNKNOWN_SETTING
+                ? new Diagnostic(connector, setting, strict ? Severity.ERROR : Severity.WARNING, problem)
+                : this;
+    }
+
+    public boolean blocks() {
+        return severity == Severity.ERROR;
+    }
+
+    /** Returns the problem without the name of its setting, which Kafka's {@code ConfigDef} and its validators put into their messages. */
+    public Problem withoutSetting() {
+        String inTransform = setting.replaceFirst("^transforms\\.[^.]+\\.", "");
+        String names = "(" + Pattern.quote(setting) + "|" + Pattern.quote(inTransform) + ")";
+        return problem.edit(text -> text.replaceFirst("^" + names + ": | for configuration " + names, ""));
+    }
+}
