@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 /** The sources and sinks that plugins declare. They are loaded for the first question. Thread-safe. */
 public final class Ends {
 
+    public static final Ends NONE = new Ends(List::of);
+
     private static final Logger LOG = LoggerFactory.getLogger(Ends.class);
 
     private final Supplier<List<ClassLoader>> plugins;

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.graph;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
@@ -13,13 +14,14 @@ import java.util.function.UnaryOperator;
  *
  * @param ownWords rewords the terms of the file, for a user who has not written it
  */
-public record Graph(String name, List<Part> parts, Pipeline.Errors errors, UnaryOperator<Problem> ownWords) {
+public record Graph(String name, List<Part> parts, Pipeline.Errors errors, Ends ends, UnaryOperator<Problem> ownWords) {
     public Graph(String name, List<Part> parts, Pipeline.Errors errors) {
-        this(name, parts, errors, UnaryOperator.identity());
+        this(name, parts, errors, Ends.NONE, UnaryOperator.identity());
     }
 
-    public Graph withWords(UnaryOperator<Problem> words) {
-        return new Graph(name, parts, errors, words);
+    /** Returns the graph that words problems for a user. */
+    public Graph withWords(Ends declared, UnaryOperator<Problem> words) {
+        return new Graph(name, parts, errors, declared, words);
     }
 
     public List<Part> of(Account.Kind kind) {
@@ -47,7 +49,7 @@ public record Graph(String name, List<Part> parts, Pipeline.Errors errors, Unary
 
     /** Returns the words of the file for a connector's messages. */
     public ShortFormWords words(String connector) {
-        return new ShortFormWords(connector, part(connector).map(Part::origin).orElse(null), Map.of());
+        return new ShortFormWords(connector, part(connector).map(Part::origin).orElse(null), ends, Map.of());
     }
 
     /** Returns a connector's problem as the user is to read it. */

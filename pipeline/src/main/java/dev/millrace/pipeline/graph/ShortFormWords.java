@@ -1,8 +1,12 @@
 package dev.millrace.pipeline.graph;
 
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.connect.worker.answer.Messages;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -19,38 +23,22 @@ import org.jspecify.annotations.Nullable;
  * Words a connector's problems for the author of a source or sink, who has typed keys instead of its settings.
  *
  * @param origin the part's key, such as {@code sinks.report}; null for another connector, whose problems stay as they are
+ * @param ends they declare the keys that stand for settings
  * @param rows the names of rows, by the text of their {@link RecordPosition}
  */
-public record ShortFormWords(String connector, @Nullable String origin, Map<String, String> rows) {
-    public static final ShortFormWords UNCHANGED = new ShortFormWords("", null, Map.of());
+public record ShortFormWords(String connector, @Nullable String origin, Ends ends, Map<String, String> rows) {
+    public static final ShortFormWords UNCHANGED = new ShortFormWords("", null, Ends.NONE, Map.of());
 
     private static final String TOLERANCE = "errors: {tolerance: all}";
     private static final Map<String, String> OF_TRANSFORMS =
             Map.of("ExpressionFilter", "where", "ExpressionMapping", "select");
-    private static final Map<String, String> OF_SOURCES = Map.of(
-            "connection.url", "url",
-            "input.path", "path",
-            "table.patterns", "tables",
-            "index.names", "tables",
-            "pk.fields", "key",
-            "key.fields", "key",
-            "schema.generation.key.fields", "key",
-            "cursor.column.name", "cursor",
-            "incrementing.field.name", "cursor");
 
-    private static final Map<String, String> OF_SINKS = Map.of(
-            "connection.url", "url",
-            "output.path", "path",
-            "table.name.format", "table",
-            "index.name.format", "table",
-            "topics.regex", "from");
-
-    public static ShortFormWords of(DeclaredConnector declared) {
-        return new ShortFormWords(declared.name(), Part.originOf(declared), Map.of());
+    public static ShortFormWords of(DeclaredConnector declared, Ends ends) {
+        return new ShortFormWords(declared.name(), Part.originOf(declared), ends, Map.of());
     }
 
     public ShortFormWords withRows(Map<String, String> names) {
-        return new ShortFormWords(connector, origin, names);
+        return new ShortFormWords(connector, origin, ends, names);
     }
 
     /** Returns other words for the part, such as {@code task report-0}, as a term. */
@@ -171,7 +159,9 @@ public record ShortFormWords(String connector, @Nullable String origin, Map<Stri
     }
 
     private Map<String, String> keys() {
-        return isSource() ? OF_SOURCES : OF_SINKS;
+        Map<String, String> keys = new HashMap<>(Map.of(ConnectorDefinition.TOPICS_REGEX, "from"));
+        (isSource() ? ends.all(SourceEnd.class) : ends.all(SinkEnd.class)).forEach(end -> keys.putAll(end.keys()));
+        return keys;
     }
 
     private boolean isSource() {

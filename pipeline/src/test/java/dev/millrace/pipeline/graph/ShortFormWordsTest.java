@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.pipeline.Bundled;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ShortFormWordsTest {
     private static ShortFormWords words(String origin) {
-        return new ShortFormWords("p-a", origin, Map.of("t-0@7", "row at t.csv:9"));
+        return new ShortFormWords("p-a", origin, Bundled.ENDS, Map.of("t-0@7", "row at t.csv:9"));
     }
 
     private static String worded(String origin, Object... parts) {

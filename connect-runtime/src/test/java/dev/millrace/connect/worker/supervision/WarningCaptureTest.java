@@ -3,6 +3,10 @@ package dev.millrace.connect.worker.supervision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.connect.task.Warnings;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,5 +62,28 @@ class WarningCaptureTest {
         PLUGIN.warn("login with captured-s3cret is slow");
 
         assertThat(lines).containsExactly("login with [hidden] is slow");
+    }
+
+    @Test
+    void passes_a_raised_warning_and_its_withdrawal_as_values() {
+        var warnings = new Warnings();
+        WarningCapture.begin(new WarningCapture.Owner() {
+            @Override
+            public void onWarning(String logger, Problem warning, Throwable thrown) {
+                warnings.add(logger, warning, thrown);
+            }
+
+            @Override
+            public void onWithdrawn(Problem warning) {
+                warnings.withdraw(warning);
+            }
+        });
+        Problem gone = Code.MISSING_TABLE.of("{} is gone", Term.table("t"));
+
+        gone.raise();
+        assertThat(warnings.all()).containsExactly(gone.asWarning());
+
+        gone.withdraw();
+        assertThat(warnings.all()).isEmpty();
     }
 }

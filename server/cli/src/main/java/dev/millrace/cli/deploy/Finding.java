@@ -1,5 +1,6 @@
 package dev.millrace.cli.deploy;
 
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.task.Failures;
 import dev.millrace.pipeline.PipelineException;
@@ -26,7 +27,7 @@ public record Finding(
         Optional<DeclaredConnector> source = declared.stream()
                 .filter(connector -> connector.name().equals(found.connector()))
                 .findFirst();
-        Problem problem = source.map(connector -> ShortFormWords.of(connector).apply(connector.describe(found)))
+        Problem problem = source.map(connector -> words(connector).apply(connector.describe(found)))
                 .orElse(found.problem())
                 .edit(Failures::oneLine);
         return new Finding(
@@ -73,9 +74,13 @@ public record Finding(
     public Problem asError(List<DeclaredConnector> declared) {
         ShortFormWords words = declared.stream()
                 .filter(each -> each.name().equals(connector))
-                .map(ShortFormWords::of)
+                .map(Finding::words)
                 .findFirst()
                 .orElse(ShortFormWords.UNCHANGED);
         return placed("", words.part("connector " + connector));
+    }
+
+    private static ShortFormWords words(DeclaredConnector connector) {
+        return ShortFormWords.of(connector, LocalPlugins.ends(List.of()));
     }
 }

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
+import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -28,13 +30,16 @@ public record WordedStatus(Status status, JsonNode details) {
 
     public static WordedStatus of(RestClient client, Status status, ConnectorSummary summary) {
         JsonNode details = new Connectors(client).details(status.name()).orElse(MissingNode.getInstance());
+        if (summary.origin() == null || problems(details).findAny().isEmpty()) {
+            return new WordedStatus(status, details);
+        }
         Map<String, String> rows = new HashMap<>();
-        if (summary.origin() != null
-                && problems(details).flatMap(RecordPosition::in).findAny().isPresent()) {
+        if (problems(details).flatMap(RecordPosition::in).findAny().isPresent()) {
             client.find(RestClient.path("connectors", status.name(), "status", "details", "rows"))
                     .ifPresent(names -> names.forEachEntry((position, row) -> rows.put(position, row.asText())));
         }
-        UnaryOperator<String> words = new ShortFormWords(status.name(), summary.origin(), rows)
+        UnaryOperator<String> words = new ShortFormWords(
+                        status.name(), summary.origin(), LocalPlugins.ends(List.of()), rows)
                 .messages(problems(details))
                 .change();
         for (String field : MESSAGES) {

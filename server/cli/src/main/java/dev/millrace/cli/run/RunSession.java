@@ -217,7 +217,7 @@ final class RunSession {
             RunWatch.Renewal renewal)
             throws InterruptedException {
         ConnectWorker worker = server.connectWorker();
-        Graph graph = part.plan().graph().withWords(console.words());
+        Graph graph = part.plan().graph().withWords(part.plan().ends(), console.words());
         StatusView statuses = worker.worker().statuses();
         Supplier<Progress> progress = () -> new Progress(graph, worker.views().progress());
         BrokerAccess brokers = cluster != null && cluster.covers(server.bootstrapServers())

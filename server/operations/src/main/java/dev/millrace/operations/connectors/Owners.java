@@ -67,7 +67,7 @@ public final class Owners {
         var refused = new RefusedRows(worker, connector);
         Map<String, String> names =
                 rows.computeIfAbsent(Map.entry(connector, refused.positions()), key -> refused.names(key.getValue()));
-        return new ShortFormWords(connector, origin, names);
+        return new ShortFormWords(connector, origin, worker.worker().plugins().ends(), names);
     }
 
     /** Returns the name of the deployment of each connector that has one. */

@@ -98,8 +98,8 @@ final class DataOptions {
         try (var pipeline = new TemporaryPipeline(new GeneratedPipeline(input, null), argumentName);
                 DryRun run = DryRunOptions.open(invocation, timeout)) {
             DeclaredConnector source = pipeline.plan(run.ends()).connectors().get(0);
-            UnaryOperator<Problem> words =
-                    problem -> pipeline.byArguments(ShortFormWords.of(source).apply(problem));
+            UnaryOperator<Problem> words = problem ->
+                    pipeline.byArguments(ShortFormWords.of(source, run.ends()).apply(problem));
 
             return reader.apply(new PartSample(run, source.config(), words));
         }

@@ -162,7 +162,7 @@ public final class ExplainCommand extends ResultCommand {
                         ? List.of()
                         : DescribedTables.of(
                                 source.label(),
-                                new PartSample(run, source.config(), ShortFormWords.of(source)::apply),
+                                new PartSample(run, source.config(), ShortFormWords.of(source, run.ends())::apply),
                                 invocation);
                 if (!tables.isEmpty()) {
                     lines.addAll(List.of("", "# " + source.label() + " reads these columns:"));

@@ -93,7 +93,7 @@ public final class PreviewCommand extends ResultCommand {
         List<List<ObjectNode>> records;
         List<String> lines = new ArrayList<>();
         try (DryRun run = DryRunOptions.open(invocation, timeout)) {
-            ShortFormWords words = ShortFormWords.of(connector);
+            ShortFormWords words = ShortFormWords.of(connector, run.ends());
             if (words.origin() != null) {
                 Logs.showWarningsAsMessages();
             }
