@@ -1,5 +1,6 @@
 package dev.millrace.connect.plugin;
 
+import dev.millrace.rows.contract.Library;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -7,13 +8,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the classes of a plugin location: its own first, except those that {@link SharedClasses} shares. Kafka's classes that
  * the worker lacks come from {@link KafkaRuntime}.
  */
-final class PluginClassLoader extends ExitGuardClassLoader {
+final class PluginClassLoader extends ExitGuardClassLoader implements Library.Loader {
 
     private static final String SERVICES = "META-INF/services/";
 
@@ -23,6 +25,8 @@ final class PluginClassLoader extends ExitGuardClassLoader {
 
     private final Path location;
     private final KafkaRuntime kafkaRuntime;
+    private final AtomicInteger fetches = new AtomicInteger();
+    private volatile boolean hasLibraries;
 
     PluginClassLoader(Path location, List<URL> urls, ClassLoader parent, KafkaRuntime kafkaRuntime) {
         super(location.toString(), urls, parent);
@@ -37,6 +41,21 @@ final class PluginClassLoader extends ExitGuardClassLoader {
     /** Adds archives behind the location's own. */
     void append(List<URL> archives) {
         archives.forEach(this::addURL);
+    }
+
+    @Override
+    public void add(Library library) throws IOException {
+        fetches.incrementAndGet();
+        try {
+            FetchedLibraries.OF_PROCESS.add(library);
+            hasLibraries = true;
+        } finally {
+            fetches.decrementAndGet();
+        }
+    }
+
+    boolean awaitsLibrary() {
+        return fetches.get() > 0;
     }
 
     /** Returns a loader of the same classes that lists only this location's resources, without a search of the class path. */
@@ -93,7 +112,9 @@ final class PluginClassLoader extends ExitGuardClassLoader {
         try {
             return findClass(name);
         } catch (ClassNotFoundException notBrought) {
-            return kafkaRuntime.loadFor(name);
+            boolean isFetched =
+                    hasLibraries && FetchedLibraries.OF_PROCESS.findResource(name.replace('.', '/') + ".class") != null;
+            return isFetched ? FetchedLibraries.OF_PROCESS.loadClass(name) : kafkaRuntime.loadFor(name);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.plugin.ContextClassLoader;
+import dev.millrace.connect.plugin.FetchedLibraries;
 import dev.millrace.connect.plugin.Plugin;
 import java.time.Duration;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ final class PluginCalls {
                         "Plugin " + call.plugin()
                                 + " has not returned from earlier calls: check the system that it connects to, and try again");
             }
-            return callWithPermit(call, threads, () -> run(plugin, code));
+            return callWithPermit(plugin, call, threads, code);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConnectException("Interrupted while waiting for plugin " + call.plugin(), e);
@@ -95,8 +96,9 @@ final class PluginCalls {
         }
     }
 
-    private <T> T callWithPermit(Call call, CallPermits threads, Supplier<T> code) throws InterruptedException {
-        var result = new FutureTask<T>(code::get);
+    private <T> T callWithPermit(Plugin plugin, Call call, CallPermits threads, Supplier<T> code)
+            throws InterruptedException {
+        var result = new FutureTask<T>(() -> run(plugin, code));
         var thread = new CallThread(call, () -> {
             result.run();
             abandoned.remove(call);
@@ -110,13 +112,28 @@ final class PluginCalls {
                 throw new RequestRefusedException(503, "Too many requests wait for plugins: try again later");
             }
             thread.start();
-            return result.get(limits.timeout().toMillis(), TimeUnit.MILLISECONDS);
+            return await(plugin, result);
         } catch (TimeoutException e) {
             throw abandon(call, thread, result);
         } catch (ExecutionException e) {
             throw failure(call, e.getCause());
         } finally {
             (admitted ? callers : threads).release(); // A started thread returns its own permit.
+        }
+    }
+
+    /** The time limit starts again while the plugin waits for a download, which has its own. */
+    private <T> T await(Plugin plugin, Future<T> result)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        while (true) {
+            boolean wasFetching = FetchedLibraries.areAwaitedBy(plugin);
+            try {
+                return result.get(limits.timeout().toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                if (!wasFetching && !FetchedLibraries.areAwaitedBy(plugin)) {
+                    throw e;
+                }
+            }
         }
     }
 

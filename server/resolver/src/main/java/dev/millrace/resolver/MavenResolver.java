@@ -6,6 +6,7 @@ import dev.millrace.server.UserError;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.runtime.standalonestatic.StandaloneStaticRuntime;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.graph.Exclusion;
+import org.eclipse.aether.repository.LocalRepositoryManager;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.resolution.ArtifactDescriptorRequest;
 import org.eclipse.aether.resolution.ArtifactDescriptorResult;
@@ -31,6 +33,7 @@ import org.eclipse.aether.util.filter.DependencyFilterUtils;
 import org.eclipse.aether.util.graph.selector.AndDependencySelector;
 import org.eclipse.aether.util.graph.selector.ExclusionDependencySelector;
 import org.eclipse.aether.util.repository.SimpleArtifactDescriptorPolicy;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves an artifact's runtime class path as the artifact's own build does, with Maven Resolver. Stateless. */
 public final class MavenResolver implements Resolver {
@@ -67,8 +70,23 @@ public final class MavenResolver implements Resolver {
         }
     }
 
-    /** The local repository is an empty folder: a file in the user's own one may never have been checked. */
-    private static Context open(Request request, Path folder, Consumer<String> progress) {
+    @Override
+    public Path jar(Request request, Path folder, Consumer<String> progress) {
+        try (Context maven = open(request, null, progress)) {
+            LocalRepositoryManager local = maven.repositorySystemSession().getLocalRepositoryManager();
+            Path jar = local.getRepository()
+                    .getBasedir()
+                    .toPath()
+                    .resolve(local.getPathForLocalArtifact(
+                            new DefaultArtifact(request.artifact().toString())));
+            return Files.isRegularFile(jar)
+                    ? jar
+                    : download(request, folder, progress).get(0);
+        }
+    }
+
+    /** @param folder replaces the user's local repository, whose files may never have been checked */
+    private static Context open(Request request, @Nullable Path folder, Consumer<String> progress) {
         ContextOverrides overrides = ContextOverrides.create()
                 .withUserSettings(true)
                 .withUserSettingsXmlOverride(request.settings())

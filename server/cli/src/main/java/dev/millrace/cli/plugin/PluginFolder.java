@@ -84,7 +84,7 @@ public record PluginFolder(Path path) {
         return path.resolve(PluginFolders.UNFINISHED + UUID.randomUUID());
     }
 
-    private static void force(Path file) throws IOException {
+    static void force(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }

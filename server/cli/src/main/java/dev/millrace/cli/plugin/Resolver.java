@@ -28,4 +28,7 @@ public interface Resolver {
      * @throws dev.millrace.server.UserError when a file is missing, or its checksum is missing or wrong
      */
     List<Path> download(Request request, Path folder, Consumer<String> progress);
+
+    /** Returns only the artifact's own jar. It may be that in Maven's local repository, so the caller must check it. */
+    Path jar(Request request, Path folder, Consumer<String> progress);
 }

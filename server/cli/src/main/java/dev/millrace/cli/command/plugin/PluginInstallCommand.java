@@ -62,7 +62,7 @@ public final class PluginInstallCommand extends ResultCommand {
         OtherVersions others = invocation.has("replace")
                 ? OtherVersions.REPLACE
                 : invocation.has("keep") ? OtherVersions.KEEP : OtherVersions.REFUSE;
-        var resolver = new IsolatedResolver(Path.of(System.getProperty("millrace.resolver", "lib/resolver")));
+        var resolver = new IsolatedResolver();
         Installer.Outcome outcome;
         try {
             outcome = new Installer(resolver, new PluginFolder(target), invocation::progress).install(request, others);
