@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.database;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
@@ -40,6 +41,7 @@ public final class ConnectionConfig {
      */
     public static final String ALLOW_CODE = "dev.millrace.connector.jdbc.allow.code.in.url";
 
+    private static final int LOCK_ATTEMPTS = 15;
     private static final String PREFIX = "connection.";
     private static final Pattern URL_KIND = Pattern.compile("jdbc:\\w+:");
 
@@ -156,7 +158,7 @@ public final class ConnectionConfig {
         given.putAll(further);
         Optional.ofNullable(settings.getString(USER)).ifPresent(user -> given.put("user", user));
         Optional.ofNullable(settings.getPassword(PASSWORD)).ifPresent(secret -> given.put("password", secret.value()));
-        Connection opened = dialect.connect(new Login(url(), zone, given));
+        Connection opened = connect(new Login(url(), zone, given));
         try (Statement statement = opened.createStatement()) {
             for (String sql : dialect.setUp(zone, idleTimeoutMs)) {
                 statement.execute(sql);
@@ -166,6 +168,21 @@ public final class ConnectionConfig {
             throw e;
         }
         return opened;
+    }
+
+    /** A database that locks its file does not wait for it. These attempts outlast another program's short query. */
+    private Connection connect(Login login) throws SQLException {
+        long pauseMs = dialect.releaseAfterMs(url());
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return dialect.connect(login);
+            } catch (SQLException e) {
+                if (pauseMs == 0 || attempt == LOCK_ATTEMPTS || dialect.kindOf(e) != FailureKind.LOCKED_FILE) {
+                    throw e;
+                }
+                Database.pause(pauseMs);
+            }
+        }
     }
 
     int attempts() {

@@ -49,6 +49,7 @@ public final class Database implements AutoCloseable {
     /** Keeps the tasks of this worker from writing while one defines a table, where the database does not. */
     private static final ReadWriteLock DEFINITIONS = new ReentrantReadWriteLock();
 
+    private static final long LOAD_GAP_MS_MAX = 1_000;
     private static final int DEFINITION_MS_MAX = (int) TimeUnit.HOURS.toMillis(12);
 
     private final ConnectionConfig config;
@@ -58,6 +59,7 @@ public final class Database implements AutoCloseable {
     private final Jdbi jdbi;
     private final @Nullable String limits;
     private final long releaseAfterMs;
+    private volatile boolean isLoading;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
         this.contact = contact;
@@ -147,7 +149,10 @@ public final class Database implements AutoCloseable {
         } finally {
             contact.onRequestEnd(this);
             if (releaseAfterMs > 0) {
-                thread.whenIdle(releaseAfterMs, connection::close);
+                thread.whenIdle(isLoading ? LOAD_GAP_MS_MAX : releaseAfterMs, () -> {
+                    isLoading = false;
+                    connection.close();
+                });
             }
         }
     }
@@ -283,9 +288,25 @@ public final class Database implements AutoCloseable {
         return kindOf(e).isTransient();
     }
 
+    /** Returns whether other programs can open the database only while this process has no connection. */
+    public boolean sharesFile() {
+        return releaseAfterMs > 0;
+    }
+
+    /** During a load, the connection outlasts the gaps between transactions, since closing a file may rewrite much of it. */
+    public void setLoading(boolean loading) {
+        isLoading = loading;
+    }
+
+    /** Closes the connection, and waits. The next work opens another. */
+    public void leaveFile(long pauseMs) {
+        disconnect();
+        pause(pauseMs);
+    }
+
     /** Returns whether another program uses the file that this task has released for it. Such a failure counts toward no limit of retries. */
     public boolean waitsForFile(JdbiException e) {
-        return releaseAfterMs > 0 && kindOf(e) == FailureKind.LOCKED_FILE;
+        return sharesFile() && kindOf(e) == FailureKind.LOCKED_FILE;
     }
 
     /** Returns the answer to a question that the caller can do without; nothing if the database refuses it. Throws if a retry may help. */
@@ -344,7 +365,7 @@ public final class Database implements AutoCloseable {
         return null;
     }
 
-    private static void pause(long ms) {
+    static void pause(long ms) {
         try {
             TimeUnit.MILLISECONDS.sleep(ms);
         } catch (InterruptedException e) {
@@ -355,10 +376,14 @@ public final class Database implements AutoCloseable {
 
     @Override
     public void close() {
+        disconnect();
+        thread.close();
+    }
+
+    private void disconnect() {
         thread.call(() -> {
             connection.close();
             return true;
         });
-        thread.close();
     }
 }

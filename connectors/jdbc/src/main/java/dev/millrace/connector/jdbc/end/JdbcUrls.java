@@ -113,14 +113,13 @@ final class JdbcUrls extends EndType implements SqlAccess {
                 .or(() -> fileUrl(location).map(url -> "is a database: write url: \"" + url + "\" in place of path:"));
     }
 
-    /** A dialect may fetch a driver that the plugin lacks. */
+    /** A database that locks its file is one instance in this process, and must be opened with its dialect's settings. */
     @Override
     public @Nullable Connection connect(String url, Map<String, String> login, List<ClassLoader> users)
             throws SQLException {
-        Connection usual = SqlAccess.super.connect(url, login, users);
         Dialect dialect = Dialects.of(url);
-        return usual != null || dialect == null
-                ? usual
+        return dialect == null || dialect.releaseAfterMs(url) == 0
+                ? SqlAccess.super.connect(url, login, users)
                 : dialect.connect(new Login(url, ZoneId.systemDefault(), login));
     }
 

@@ -62,6 +62,9 @@ public final class Sink implements TableWriter {
     /** A pause of this length ends the load. */
     private static final long LOAD_PAUSE_MS = 10;
 
+    private static final long FIRST_START_MS = System.currentTimeMillis();
+
+    private final FileTurns turns = new FileTurns(FIRST_START_MS, System.currentTimeMillis());
     private final JdbcSinkConfig config;
     private final SinkTaskContext context;
     private final LongSupplier clockMs;
@@ -195,9 +198,23 @@ public final class Sink implements TableWriter {
      */
     @Override
     public void write(Collection<SinkRecord> records) {
+        List<SinkRecord> batch = new ArrayList<>(records);
+        if (batch.isEmpty() || !database.sharesFile()) {
+            writeBatch(batch);
+            return;
+        }
+        database.setLoading(batch.size() >= WriteBehind.LOAD_RECORDS);
+        long pauseMs = turns.takePauseMs(System.currentTimeMillis());
+        if (pauseMs > 0) {
+            database.leaveFile(pauseMs);
+        }
+        writeBatch(batch);
+        turns.onWritten(batch, System.currentTimeMillis());
+    }
+
+    private void writeBatch(List<SinkRecord> batch) {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
-        List<SinkRecord> batch = new ArrayList<>(records);
         batch.replaceAll(KeylessRows::withoutKey);
         if (described != null) {
             described.completion().onRecords(batch.size());
@@ -290,7 +307,9 @@ public final class Sink implements TableWriter {
             if (!database.isTransient(e)) {
                 throw e;
             }
-            database.contact().onRetry(this, FAILED + database.explain(e));
+            if (!database.waitsForFile(e)) {
+                database.contact().onRetry(this, FAILED + database.explain(e));
+            }
         }
         checkedMs = clockMs.getAsLong();
     }

@@ -27,7 +27,7 @@ final class WriteBehind implements AutoCloseable {
     static final int ROWS_MAX = 6_000;
 
     /** Two batches of this size in a row are load. */
-    private static final int LOAD_RECORDS = 250;
+    static final int LOAD_RECORDS = 250;
 
     /** Lets tasks that share a core fill their transactions too. */
     private static final long GATHER_MS_MAX = 500;
