@@ -25,7 +25,7 @@ public final class Fragments {
             statement_timestamp strftime strpos substr substring timezone to_tsvector transaction_timestamp trim trunc typeof ucase
             unixepoch upper utc_timestamp uuid uuid_to_bin uuidv4 uuidv7 daterange int4range int8range numrange tsrange tstzrange
             bigint binary bit char character date datetime decfloat decimal double enum float int integer interval mediumint numeric
-            precision real second set smallint time timestamp tinyint varbinary varchar varchar_ignorecase varying year
+            map precision real second set smallint struct time timestamp tinyint varbinary varchar varchar_ignorecase varying year
             all and any array as between case check default distinct else from in include is like not null or row then unique when where with
             key brin btree gin gist hash spgist""");
 
