@@ -84,6 +84,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_task_that_stops_before_the_end_of_its_input_moves_the_sequences() {
+        assumeConstraints();
         source("create table t (id SERIAL, n int);\ninsert into t (n) values (1), (2)");
         copy.read().write(Sink.Host.JVM, task -> task.put(List.of()));
 
@@ -112,6 +113,10 @@ abstract class DescribedCopySuite {
         copy.source.set("mirror.enable=true", "mirror.log=false");
 
         assertThat(copy.read().warnings.lines()).isEmpty();
+    }
+
+    private void assumeConstraints() {
+        assumeTrue(kind != TestDatabase.DUCKDB, "a copy in DuckDB gets no sequences, indexes or foreign keys");
     }
 
     private void assertShopWorks() {
@@ -148,6 +153,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_copy_has_the_defaults_keys_indexes_and_sequences_of_its_source() {
+        assumeConstraints();
         source(SHOP);
         copy.run();
 
@@ -161,6 +167,7 @@ abstract class DescribedCopySuite {
     @ParameterizedTest
     @ValueSource(strings = {"H2", "SQLITE"})
     void so_has_a_copy_from_another_engine(TestDatabase other) {
+        assumeConstraints();
         copy.close();
         copy = new Copy(
                 other.newDatabase() + (other == TestDatabase.H2 ? ";DATABASE_TO_LOWER=TRUE" : ""), newDatabase());
@@ -172,6 +179,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_task_that_died_after_the_last_row_is_completed_by_the_next() {
+        assumeConstraints();
         source(SHOP);
         copy.read().write(Sink.Host.JVM, task -> {});
         assertThat(indexes("orders")).doesNotContain("orders_by_total");
@@ -183,6 +191,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void without_an_end_of_input_a_pause_ends_the_load() {
+        assumeConstraints();
         source(SHOP);
         AtomicLong nowMs = new AtomicLong();
         copy.read().write(new Sink.Host(nowMs::get, 1 << 20), task -> {
@@ -197,6 +206,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_followed_table_gets_no_constraint_that_the_rest_of_a_deleted_row_would_break() {
+        assumeConstraints();
         source(SHOP);
         copy.source.set("poll.interval.ms=10");
         copy.run();
@@ -210,6 +220,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_prepared_table_has_its_sequence_moved_and_its_columns_left_alone() {
+        assumeConstraints();
         target("create table notes (id SERIAL, v int not null)");
         copy.add("notes", 7, Schema.OPTIONAL_INT32_SCHEMA, 1).write();
         target("insert into notes (v) values (2)");
@@ -347,6 +358,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_foreign_key_that_the_copied_rows_break_is_listed() {
+        assumeConstraints();
         assumeTrue(kind != TestDatabase.SQLITE, "SQLite gets its keys before the load, and does not enforce them");
         source("""
                 create table parents (id int primary key);
@@ -375,6 +387,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_second_load_may_pass_through_rows_that_break_a_key() {
+        assumeConstraints();
         source(SHOP);
         copy.run();
         source(
@@ -390,6 +403,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_key_that_the_rest_of_a_deleted_row_breaks_is_listed_until_that_row_is_gone() {
+        assumeConstraints();
         source(SHOP);
         copy.run();
         source("delete from orders where customer = 2;\n"
@@ -407,6 +421,7 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_copy_with_another_name_completes_the_tables_of_one_that_has_failed() {
+        assumeConstraints();
         source(SHOP);
         copy.read().write(Sink.Host.JVM, task -> {});
         copy.sink.put("name", "other");
@@ -468,6 +483,7 @@ abstract class DescribedCopySuite {
         copy.run();
 
         assertThat(rows("select parent from children order by id")).containsExactly("1", "5000000000");
+        assumeConstraints();
         if (kind == TestDatabase.SQLITE) {
             target("pragma foreign_keys = on");
         }
@@ -551,7 +567,8 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_copy_with_another_name_warns_that_rows_without_a_key_may_double() {
-        source("create table log (line varchar(9));\ninsert into log values ('a');\ncreate table unused (id SERIAL)");
+        source("create table log (line varchar(9));\ninsert into log values ('a');\ncreate table unused (id "
+                + (kind == TestDatabase.DUCKDB ? "int)" : "SERIAL)"));
         copy.run();
         assertThat(copy.warnings.lines()).isEmpty();
         copy.sink.put("name", "other");

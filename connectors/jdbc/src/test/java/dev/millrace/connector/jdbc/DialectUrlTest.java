@@ -43,6 +43,9 @@ class DialectUrlTest {
                 "jdbc:mysql://address=(host=127.0.0.1)(autoDeserialize=true)/shop",
                 "jdbc:mariadb://127.0.0.1/shop?allowLocalInfile=true",
                 "jdbc:mariadb://127.0.0.1/shop?credentialType=ENV",
+                "jdbc:duckdb:shop.duckdb;session_init_sql_file=x.sql",
+                "jdbc:duckdb:shop.duckdb; Enable_External_Access=true",
+                "jdbc:duckdb: sqlite:shop.db",
                 "jdbc:sqlite:shop.db?enable_load_extension=true",
                 "jdbc:sqlite::resource:http://127.0.0.1/shop.db"
             })
@@ -59,6 +62,7 @@ class DialectUrlTest {
                 "jdbc:postgresql://127.0.0.1:5433/shop?sslmode=verify-full&sslrootcert=/etc/ca.pem&currentSchema=sales",
                 "jdbc:mysql://127.0.0.1/shop?useSSL=false&serverTimezone=UTC",
                 "jdbc:mariadb://127.0.0.1/shop?sslMode=trust",
+                "jdbc:duckdb:shop.duckdb;memory_limit=4GB;threads=8",
                 "jdbc:sqlite:./data/shop.db?journal_mode=WAL"
             })
     void with_ordinary_settings_are_taken(String url) {
@@ -72,7 +76,7 @@ class DialectUrlTest {
         assertThatThrownBy(() -> check("jdbc:redshift://127.0.0.1/shop", "dialect.name", "PostgreSqlDatabaseDialect"))
                 .hasMessageContaining("whose settings can't be checked");
         assertThatThrownBy(() -> check("jdbc:redshift://127.0.0.1/shop", "dialect.name", "Oracle"))
-                .hasMessage("dialect.name: no dialect 'Oracle'; known are postgresql, mysql, sqlite and h2");
+                .hasMessage("dialect.name: no dialect 'Oracle'; known are postgresql, mysql, sqlite, h2 and duckdb");
         assertThat(new JdbcSinkConfig(Map.of("name", "shop", "connection.url", "jdbc:h2:mem:", "dialect.name", "H2"))
                         .dialect())
                 .isNotNull();

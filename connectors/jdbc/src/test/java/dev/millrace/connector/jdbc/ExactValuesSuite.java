@@ -237,13 +237,14 @@ abstract class ExactValuesSuite {
             sink.start(worker).put(List.of(record(0, "v", FLOAT64_SCHEMA, -0.0)));
 
             boolean kept = sink.rows("SELECT v FROM orders").equals(List.of(-0.0));
-            assertThat(kept).isEqualTo(kind == TestDatabase.POSTGRESQL);
+            assertThat(kept).isEqualTo(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.DUCKDB);
             assertThat(warnings.lines()).hasSize(kept ? 0 : 1);
         }
     }
 
     @Test
     void a_new_table_holds_the_decimals_of_its_source() {
+        assumeTrue(kind != TestDatabase.DUCKDB, "DuckDB's decimals have a fixed scale, and grow to text in a copy");
         BigDecimal third = new BigDecimal("0.33333333333333333333");
         BigDecimal large = new BigDecimal("9".repeat(kind == TestDatabase.MARIADB ? 65 : 78));
         Schema wide =
@@ -289,11 +290,12 @@ abstract class ExactValuesSuite {
         String identity =
                 switch (kind) {
                     case MARIADB -> "AUTO_INCREMENT";
-                    case SQLITE -> "";
+                    case SQLITE, DUCKDB -> "";
                     default -> "GENERATED ALWAYS AS IDENTITY";
                 };
         sink.database.execute("CREATE TABLE orders (id INTEGER " + identity + " PRIMARY KEY, n INT,"
-                + " twice INT GENERATED ALWAYS AS (2 * n)" + (kind == TestDatabase.H2 ? ")" : " STORED)"));
+                + " twice INT GENERATED ALWAYS AS (2 * n)"
+                + (kind == TestDatabase.H2 || kind == TestDatabase.DUCKDB ? ")" : " STORED)"));
 
         sink.start(worker, "name", "inserts").put(List.of(counted(0, 0, 1), counted(1, 40, 1)));
         upserts().put(List.of(counted(0, 40, 2), counted(1, 41, 3)));

@@ -5,6 +5,7 @@ import static org.apache.kafka.connect.data.Schema.INT64_SCHEMA;
 import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.Mirror;
@@ -130,6 +131,7 @@ abstract class MirrorSinkSuite {
 
     @Test
     void a_parent_comes_before_its_children_and_goes_after_they_have_left() {
+        assumeTrue(kind != TestDatabase.DUCKDB, "DuckDB has no ON DELETE CASCADE");
         if (kind == TestDatabase.SQLITE) {
             copy.sink.merge("connection.url", "?foreign_keys=true", String::concat);
         }
@@ -304,6 +306,7 @@ abstract class MirrorSinkSuite {
         write();
 
         assertThat(rows("select v, page from t")).containsExactly("2020-01-06 p");
+        assumeTrue(kind != TestDatabase.DUCKDB, "DuckDB gets no index");
         Connection connection = copy.to.getConnection();
         try (ResultSet index = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, "t", false, true)) {
             assertThat(index.next()).isTrue();

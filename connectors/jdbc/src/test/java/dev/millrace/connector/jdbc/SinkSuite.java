@@ -241,7 +241,7 @@ abstract class SinkSuite {
                 tolerant, "connection.url", kind.impatient(sink.url), "exactly.once.table", "millrace_sink_offsets");
         task.put(List.of(order(0)));
         sink.database.begin();
-        sink.database.execute("UPDATE millrace_sink_offsets SET next_offset = next_offset");
+        sink.database.execute("UPDATE millrace_sink_offsets SET next_offset = next_offset + 1");
         assertThatThrownBy(() -> task.put(List.of(order(1)))).isInstanceOf(RetriableException.class);
         sink.database.rollback();
         task.put(List.of(order(1)));

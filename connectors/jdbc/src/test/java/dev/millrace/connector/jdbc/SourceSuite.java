@@ -133,7 +133,8 @@ abstract class SourceSuite extends SourceFixture {
                 "create table shops (id int primary key, owner int, foreign key (owner) references shops (id))",
                 "create table orders (id int primary key, shop int, foreign key (shop) references shops (id))",
                 "create table items (id int primary key, part int, foreign key (part) references orders (id))",
-                "insert into shops values (1, null), (2, 1), (3, 1)",
+                "insert into shops values (1, null)",
+                "insert into shops values (2, 1), (3, 1)",
                 "insert into orders values (4, 3), (5, 3), (6, 3)",
                 "insert into items values (7, 6), (8, 6)");
         source.set("mode=" + mode, "poll.interval.ms=-1", "batch.max.rows=1");

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.connector.jdbc.duckdb.DuckDbFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +27,12 @@ enum TestDatabase {
             }
         }
     },
+    DUCKDB {
+        @Override
+        String newDatabase() {
+            return DuckDbFiles.newDatabase();
+        }
+    },
     POSTGRESQL {
         @Override
         String newDatabase() {
@@ -49,6 +56,7 @@ enum TestDatabase {
         return switch (this) {
             case H2 -> url + ";LOCK_TIMEOUT=100";
             case SQLITE -> url + "?busy_timeout=100";
+            case DUCKDB -> url; // It never waits.
             case POSTGRESQL -> url + "&options=-c%20lock_timeout=100";
             case MARIADB -> url; // The least is a second, which the sink's default is near.
         };

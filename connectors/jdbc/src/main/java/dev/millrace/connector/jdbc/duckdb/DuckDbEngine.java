@@ -1,0 +1,167 @@
+package dev.millrace.connector.jdbc.duckdb;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.definition.Omissions;
+import dev.millrace.connector.jdbc.definition.SqlTokens;
+import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.table.ColumnDefinition;
+import dev.millrace.rows.table.Constraint;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of DuckDB, and the ways around its limits for altering a table that has keys or indexes. */
+final class DuckDbEngine extends Engine {
+    static final SqlTokens.Syntax SYNTAX = new SqlTokens.Syntax("'\"", false);
+
+    private static final String OF_TABLE =
+            " WHERE database_name = current_database() AND schema_name = ? AND table_name = ?";
+    private static final String CONSTRAINTS = """
+            SELECT kind, name, sql, referenced_table FROM (
+              SELECT *, replace(replace(constraint_type, 'UNIQUE', 'UNIQUE KEY'), ' ', '_') AS kind, constraint_name AS name, constraint_text AS sql
+              FROM duckdb_constraints() WHERE constraint_type <> 'NOT NULL'
+              UNION ALL BY NAME SELECT *, if(is_unique, 'UNIQUE_INDEX', 'INDEX') AS kind, index_name AS name FROM duckdb_indexes())""";
+
+    DuckDbEngine(Dialect dialect) {
+        super(dialect, SYNTAX);
+    }
+
+    @Override
+    public String columnsQuery() {
+        return """
+                SELECT column_name, data_type, is_nullable, column_default IS NOT NULL, is_generated, false, list_contains(names, column_name), column_default
+                FROM duckdb_columns() LEFT JOIN (
+                  SELECT table_oid, constraint_column_names AS names FROM duckdb_constraints() WHERE constraint_type = 'PRIMARY KEY'
+                ) USING (table_oid)""" + OF_TABLE + " ORDER BY column_index";
+    }
+
+    @Override
+    public String foreignKeysQuery() {
+        return """
+                SELECT table_oid || ' ' || constraint_index, schema_name, table_name, unnest(constraint_column_names),
+                  schema_name, referenced_table, unnest(referenced_column_names), false, true
+                FROM duckdb_constraints() WHERE constraint_type = 'FOREIGN KEY' AND database_name = current_database()""";
+    }
+
+    @Override
+    public Found read(Handle handle, TableName table, Omissions omissions) {
+        List<ColumnDefinition> columns = handle.select(columnsQuery(), table.schema(), table.table())
+                .map((row, context) -> column(row, table.table() + "." + text(row, 1), omissions))
+                .list();
+        return new Found("", columns, constraints(handle, table));
+    }
+
+    private static ColumnDefinition column(ResultSet row, String place, Omissions omissions) throws SQLException {
+        boolean isGenerated = row.getBoolean(5);
+        String type = NestedLiteral.isAmbiguous(text(row, 2)) ? "JSON" : text(row, 2);
+        if (isGenerated || !type.equals(text(row, 2))) {
+            omissions.add(isGenerated ? "expression of generated column" : "type of", place);
+        }
+        String value = isGenerated || text(row, 8).equals("NULL") ? "" : text(row, 8);
+        return new ColumnDefinition(text(row, 1), type, 0, "", !row.getBoolean(3), value, "", null, List.of());
+    }
+
+    private List<Constraint> constraints(Handle handle, TableName table) {
+        return handle.select(CONSTRAINTS + OF_TABLE, table.schema(), table.table())
+                .map((row, context) -> constraint(row, schemaOf(table)))
+                .list();
+    }
+
+    private Constraint constraint(ResultSet row, String schema) throws SQLException {
+        var kind = Constraint.Kind.valueOf(text(row, 1));
+        List<String> lists = lists(text(row, 3));
+        if (kind == Constraint.Kind.CHECK) {
+            return new Constraint(kind, text(row, 2), List.of(), "CHECK (" + lists.get(0) + ")", null);
+        }
+        var parent = lists.size() < 2 ? null : new Constraint.Parent(schema, text(row, 4), plainColumns(lists.get(1)));
+        return new Constraint(kind, text(row, 2), plainColumns(lists.get(0)), "", parent);
+    }
+
+    /** Returns the contents of a statement's parentheses. */
+    private static List<String> lists(String sql) {
+        return SqlTokens.of(sql, SYNTAX).stream()
+                .filter(Token::isGroup)
+                .map(Token::inside)
+                .toList();
+    }
+
+    /** The driver's metadata has no columns of indexes. */
+    @Override
+    public Map<String, Set<String>> indexes(Handle handle, TableName table) {
+        Map<String, Set<String>> indexes = new HashMap<>();
+        for (Constraint each : constraints(handle, table)) {
+            boolean isUnique = each.kind().refusesRows() && each.parent() == null;
+            indexes.put(each.name(), isUnique ? Set.copyOf(each.columns()) : Set.of());
+        }
+        return indexes;
+    }
+
+    @Override
+    public String usualSchema() {
+        return "main";
+    }
+
+    @Override
+    public String databaseId(Handle handle) {
+        String query = "SELECT md5(concat(path)) FROM duckdb_databases() WHERE database_name = current_database()";
+        return handle.select(query).mapTo(String.class).one();
+    }
+
+    @Override
+    public boolean columnsIgnoreCase() {
+        return true;
+    }
+
+    @Override
+    public boolean addsConstraints() {
+        return false;
+    }
+
+    /** An index slows each change, needs memory, and keeps its table from being altered. */
+    @Override
+    public boolean wantsIndexes() {
+        return false;
+    }
+
+    @Override
+    public void widen(Handle handle, TableName table, TableColumn column, String type) {
+        String present = column.type().name();
+        String script = rebuild(handle, table, column.name(), present, type);
+        execute(handle, script == null ? alter(table, column.name()) + " SET DATA TYPE " + type : script);
+    }
+
+    @Override
+    public String allowNull(Handle handle, TableName table, String column) {
+        String script = rebuild(handle, table, column, " NOT NULL", "");
+        return script == null ? super.allowNull(handle, table, column) : script;
+    }
+
+    /** Returns statements that make a table again with other words for a column; null unless an index or key forbids ALTER TABLE. */
+    private @Nullable String rebuild(Handle handle, TableName table, String column, String from, String to) {
+        String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
+        List<String> made = handle.select(query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table())
+                .mapTo(String.class)
+                .list();
+        if (made.size() < 2 && !primaryKey(handle, table).contains(column)) {
+            return null;
+        }
+        var items = new StringJoiner(", ");
+        for (String item : SqlTokens.items(lists(made.get(0)).get(0), SYNTAX)) {
+            Token name = SqlTokens.of(item, SYNTAX).get(0);
+            int at = name.name().equals(column) ? item.indexOf(from, name.end()) : -1;
+            items.add(at < 0 ? item : item.substring(0, at) + to + item.substring(at + from.length()));
+        }
+        return """
+                CREATE TEMP TABLE millrace_rows AS FROM %1$s; DROP TABLE %1$s; CREATE TABLE %1$s (%2$s); %3$s
+                INSERT INTO %1$s FROM millrace_rows; DROP TABLE millrace_rows""".formatted(dialect.quote(table), items, String.join(" ", made.subList(1, made.size())));
+    }
+}
