@@ -49,13 +49,8 @@ public final class ErrorHeaders {
         add(headers, TASK, failed.task().task());
         add(headers, STAGE, failed.stage());
         add(headers, CLASS, failed.executing().getName());
-        add(
-                headers,
-                EXCEPTION,
-                (failed.error() instanceof ProblemException
-                                ? ConnectException.class
-                                : failed.error().getClass())
-                        .getName());
+        Class<?> type = failed.error().getClass();
+        add(headers, EXCEPTION, (type == ProblemException.class ? ConnectException.class : type).getName());
         String message = failed.error().getMessage();
         add(headers, MESSAGE, message == null ? null : shorten(hide.apply(message)));
         StringWriter trace = new StringWriter();

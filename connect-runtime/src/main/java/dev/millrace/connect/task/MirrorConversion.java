@@ -4,6 +4,7 @@ import dev.millrace.connect.mirror.Conversion;
 import dev.millrace.connect.mirror.Round;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -96,7 +97,7 @@ public final class MirrorConversion implements Conversion, AutoCloseable {
             if (record != null && TransactionRecords.bytes(record) > requestBytesMax - OVERHEAD_BYTES) {
                 throw Code.ROW_TOO_LARGE.error(
                         "A row of {} has {} bytes; shorten it, or raise {producer.override.max.request.size} and the topic's max.message.bytes",
-                        record.topic(),
+                        Term.table(record.topic()),
                         TransactionRecords.bytes(record));
             }
             failedTopic = null;

@@ -116,7 +116,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ${warnings.length > 0 && html`
       <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}
     ${codes.length > 0 && html`
-      <p class="problem-codes muted small">Help explains ${codes.map((code, i) => html`${i > 0 && ', '}<a
+      <p class="muted small">Help explains ${codes.map((code, i) => html`${i > 0 && ', '}<a
         href="help/problems.html#${code.toLowerCase()}" target="_blank">${code}</a>`)}.</p>`}
     <${Tiles}>
       <${Tile} label="Rate" value=${format.rate(row.rate)} />
