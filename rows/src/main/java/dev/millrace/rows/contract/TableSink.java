@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A sink connector whose tasks are {@link TableSinkTask}s, and whose target can be read back. It is also a {@link TableConsumer} if its
  * target may refuse a table.
  */
-public interface TableSink extends VerifiableSink {
+public interface TableSink extends VerifiableSink, PluginVersion {
 
     /**
      * Returns a function that gives equal Connect data for the records of one row, and null for a record that is only added. The

@@ -18,6 +18,11 @@ public abstract class TableSinkTask extends SinkTask {
     protected abstract TableWriter openWriter(Map<String, String> settings);
 
     @Override
+    public String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    @Override
     public final void start(Map<String, String> settings) {
         writer = openWriter(settings);
     }

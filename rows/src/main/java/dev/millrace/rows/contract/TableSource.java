@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** A source connector or job that writes tables. The worker calls these methods on an instance that it has not started. */
-public interface TableSource extends RereadableSource {
+public interface TableSource extends RereadableSource, PluginVersion {
 
     /**
      * Lists and describes the tables, without those whose columns are not known yet. Changes nothing.

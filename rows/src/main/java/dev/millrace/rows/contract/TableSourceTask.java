@@ -58,6 +58,11 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
     }
 
     @Override
+    public String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    @Override
     public final Contact contact() {
         return contact;
     }

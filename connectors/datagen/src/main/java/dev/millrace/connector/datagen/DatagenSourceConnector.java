@@ -20,15 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Generates records from a description. A record depends on the seed and its number, so a task resumes exactly. */
 public final class DatagenSourceConnector extends SourceConnector implements TableSource {
 
-    static final String VERSION =
-            Objects.requireNonNullElse(DatagenSourceConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private @Nullable DatagenSourceConfig config;
-
-    @Override
-    public String version() {
-        return VERSION;
-    }
 
     @Override
     public Class<? extends Task> taskClass() {

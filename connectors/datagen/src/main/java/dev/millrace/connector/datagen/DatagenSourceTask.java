@@ -24,11 +24,6 @@ public final class DatagenSourceTask extends TableSourceTask {
     private volatile boolean ended;
 
     @Override
-    public String version() {
-        return DatagenSourceConnector.VERSION;
-    }
-
-    @Override
     public void start(Map<String, String> settings) {
         var config = new DatagenSourceConfig(settings);
         List<Map<String, String>> partitions =

@@ -14,7 +14,6 @@ import dev.millrace.rows.contract.problem.Problem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.Config;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes records as rows of a database's tables. */
 public class JdbcSinkConnector extends SinkConnector implements TableSink, TableConsumer {
 
-    static final String VERSION =
-            Objects.requireNonNullElse(JdbcSinkConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private final Translation translation;
     private Map<String, String> properties = Map.of();
 
@@ -41,11 +37,6 @@ public class JdbcSinkConnector extends SinkConnector implements TableSink, Table
     /** Creates a connector that takes the settings of another product's. */
     protected JdbcSinkConnector(Translation translation) {
         this.translation = translation;
-    }
-
-    @Override
-    public String version() {
-        return VERSION;
     }
 
     @Override

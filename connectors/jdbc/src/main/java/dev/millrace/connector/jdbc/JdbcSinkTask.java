@@ -22,11 +22,6 @@ public final class JdbcSinkTask extends TableSinkTask implements Contact.Owner {
     }
 
     @Override
-    public String version() {
-        return JdbcSinkConnector.VERSION;
-    }
-
-    @Override
     protected TableWriter openWriter(Map<String, String> settings) {
         return Sink.start(new JdbcSinkConfig(settings), context, contact, host);
     }

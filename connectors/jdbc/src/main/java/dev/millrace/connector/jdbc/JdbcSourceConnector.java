@@ -38,11 +38,6 @@ public class JdbcSourceConnector extends SourceConnector implements TableSource 
     }
 
     @Override
-    public String version() {
-        return JdbcSourceTask.VERSION;
-    }
-
-    @Override
     public Class<? extends Task> taskClass() {
         return JdbcSourceTask.class;
     }

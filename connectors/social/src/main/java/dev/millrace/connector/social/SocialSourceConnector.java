@@ -24,11 +24,6 @@ public final class SocialSourceConnector extends SourceConnector implements Tabl
     private Map<String, String> settings = Map.of();
 
     @Override
-    public String version() {
-        return SocialSourceConfig.VERSION;
-    }
-
-    @Override
     public Class<? extends Task> taskClass() {
         return SocialSourceTask.class;
     }

@@ -42,11 +42,6 @@ public final class SocialSourceTask extends TableSourceTask {
     }
 
     @Override
-    public String version() {
-        return SocialSourceConfig.VERSION;
-    }
-
-    @Override
     public void start(Map<String, String> settings) {
         var config = new SocialSourceConfig(settings);
         Feed feed = config.newFeed(time);

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * means nothing alone, so the key moves into it. So does the key of an event, which may be the only place that names its subject.
  * One thread only.
  */
-public final class DropKey<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
+public final class DropKey<R extends ConnectRecord<R>> extends RecordPlugin implements TableTransform<R> {
 
     private static final String TOPICS = "topics";
     private static final String EVENT_TOPICS = "event.topics";
@@ -51,8 +50,7 @@ public final class DropKey<R extends ConnectRecord<R>> implements TableTransform
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        var config = new AbstractConfig(config(), settings, false);
+    void configure(AbstractConfig config) {
         topics = Set.copyOf(config.getList(TOPICS));
         eventTopics = Set.copyOf(config.getList(EVENT_TOPICS));
     }
@@ -104,12 +102,4 @@ public final class DropKey<R extends ConnectRecord<R>> implements TableTransform
     private R withoutKey(R record, @Nullable Schema schema, @Nullable Object value) {
         return record.newRecord(record.topic(), record.kafkaPartition(), null, null, schema, value, record.timestamp());
     }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
-    }
-
-    @Override
-    public void close() {}
 }

@@ -225,9 +225,10 @@ final class Expression {
                 : result;
     }
 
+    /** An expression that has failed for a null field behaves otherwise with a value in its place. */
     private boolean isCausedByNull(ConnectRecord<?> record, CelEvaluationException failure) {
         try {
-            run(program, NullOperands.replace(record));
+            run(program, SampleValues.fillNulls(record));
             return true;
         } catch (CelEvaluationException e) {
             return !Objects.equals(e.getMessage(), failure.getMessage());
@@ -238,7 +239,7 @@ final class Expression {
     @Nullable
     Object sample(ConnectRecord<?> record) {
         try {
-            Object sample = run(avoidingNull, NullOperands.replace(record));
+            Object sample = run(avoidingNull, SampleValues.fillNulls(record));
             return sample instanceof NullValue ? null : sample;
         } catch (CelEvaluationException e) {
             return SAMPLES.get(type);

@@ -3,14 +3,13 @@ package dev.millrace.connector.transforms;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.TableTransform;
-import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the records for which a condition holds. A condition that needs a value keeps tombstones, so deletions arrive. The record for an empty table always stays. */
-public final class ExpressionFilter<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
+public final class ExpressionFilter<R extends ConnectRecord<R>> extends RecordPlugin implements TableTransform<R> {
 
     private final ExpressionMatches<R> condition = new ExpressionMatches<>();
 
@@ -20,8 +19,8 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Table
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        condition.configure(settings);
+    void configure(AbstractConfig config) {
+        condition.configure(config);
     }
 
     @Override
@@ -33,14 +32,7 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Table
             return null;
         }
         // The version of a mirror's row before this one may have passed.
-        R tombstone = record.newRecord(
-                record.topic(),
-                record.kafkaPartition(),
-                record.keySchema(),
-                record.key(),
-                null,
-                null,
-                record.timestamp());
+        R tombstone = RecordPath.withValue(record, null, null);
         tombstone.headers().remove(TableDescription.HEADER);
         return tombstone;
     }
@@ -49,12 +41,4 @@ public final class ExpressionFilter<R extends ConnectRecord<R>> implements Table
     public boolean isFilter() {
         return true;
     }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
-    }
-
-    @Override
-    public void close() {}
 }

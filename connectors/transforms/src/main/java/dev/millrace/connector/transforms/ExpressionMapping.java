@@ -2,16 +2,14 @@ package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.contract.TableTransform;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Sets parts of a record to the results of expressions, in order, and then removes fields. */
-public final class ExpressionMapping<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
+public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordPlugin implements TableTransform<R> {
 
     private static final String SET = "set";
     private static final String REMOVE = "remove";
@@ -22,27 +20,26 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tabl
 
     @Override
     public ConfigDef config() {
-        return SharedSettings.withSqlRules(new ConfigDef()
+        return withSqlRules(new ConfigDef()
                 .define(
                         SET,
                         ConfigDef.Type.STRING,
                         "",
-                        SharedSettings.parsedBy(Assignments::parse),
+                        parsedBy(Assignments::parse),
                         ConfigDef.Importance.HIGH,
                         "Assignments of the form PATH[: TYPE] = EXPRESSION, on separate lines or separated by semicolons.")
                 .define(
                         REMOVE,
                         ConfigDef.Type.LIST,
                         "",
-                        SharedSettings.parsedBy(RecordPath::ofField),
+                        parsedBy(RecordPath::ofField),
                         ConfigDef.Importance.MEDIUM,
                         "The paths of the fields and headers to remove."));
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        AbstractConfig config = new AbstractConfig(config(), settings, false);
-        sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
+    void configure(AbstractConfig config) {
+        sqlRules = config.getBoolean(SQL_RULES);
         assignments = Assignments.parse(config.getString(SET));
         removals = config.getList(REMOVE).stream()
                 .map(path -> removal(RecordPath.ofField(path)))
@@ -86,12 +83,4 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> implements Tabl
         }
         return current;
     }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
-    }
-
-    @Override
-    public void close() {}
 }

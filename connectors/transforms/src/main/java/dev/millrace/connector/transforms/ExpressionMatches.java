@@ -1,16 +1,14 @@
 package dev.millrace.connector.transforms;
 
-import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Matches the records for which a condition holds. A condition that needs a value does not match a tombstone. */
-public final class ExpressionMatches<R extends ConnectRecord<R>> implements Predicate<R>, Versioned {
+public final class ExpressionMatches<R extends ConnectRecord<R>> extends RecordPlugin implements Predicate<R> {
 
     private static final String CONDITION = "condition";
 
@@ -19,21 +17,20 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
 
     @Override
     public ConfigDef config() {
-        return SharedSettings.withSqlRules(new ConfigDef()
+        return withSqlRules(new ConfigDef()
                 .define(
                         CONDITION,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        SharedSettings.parsedBy(Expression::condition),
+                        parsedBy(Expression::condition),
                         ConfigDef.Importance.HIGH,
                         "A CEL expression that is true for the wanted records."));
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        AbstractConfig config = new AbstractConfig(config(), settings, false);
+    void configure(AbstractConfig config) {
         condition = Expression.condition(config.getString(CONDITION));
-        sqlRules = config.getBoolean(SharedSettings.SQL_RULES);
+        sqlRules = config.getBoolean(SQL_RULES);
     }
 
     @Override
@@ -44,12 +41,4 @@ public final class ExpressionMatches<R extends ConnectRecord<R>> implements Pred
     boolean test(R record, boolean forTombstone) {
         return Objects.requireNonNull(condition, "not configured").test(record, forTombstone, sqlRules);
     }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
-    }
-
-    @Override
-    public void close() {}
 }

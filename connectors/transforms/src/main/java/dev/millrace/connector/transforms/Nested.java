@@ -1,12 +1,10 @@
 package dev.millrace.connector.transforms;
 
-import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -15,7 +13,7 @@ import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /** Applies another transformation to a nested field, or to each item of an array, as if that were the record's value. */
-public final class Nested<R extends ConnectRecord<R>> implements Transformation<R>, Versioned {
+public final class Nested<R extends ConnectRecord<R>> extends RecordPlugin implements Transformation<R> {
 
     private static final String PATH = "path";
     private static final String INNER = "transform.";
@@ -35,14 +33,14 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
                         PATH,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        SharedSettings.parsedBy(Nested::path),
+                        parsedBy(Nested::path),
                         ConfigDef.Importance.HIGH,
                         "The field to transform, such as value.customer.address.")
                 .define(
                         TYPE,
                         ConfigDef.Type.STRING,
                         ConfigDef.NO_DEFAULT_VALUE,
-                        SharedSettings.parsedBy(this::create),
+                        parsedBy(this::create),
                         ConfigDef.Importance.HIGH,
                         "The class of a transformation of values. Its settings have the prefix transform.");
     }
@@ -75,8 +73,7 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        AbstractConfig config = new AbstractConfig(config(), settings, false);
+    void configure(AbstractConfig config) {
         edit = new FieldEdit(path(config.getString(PATH)));
         inner = create(config.getString(TYPE));
         inner.configure(config.originalsWithPrefix(INNER));
@@ -95,15 +92,7 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
     }
 
     private SchemaAndValue transform(R record, SchemaAndValue data) {
-        R result = Objects.requireNonNull(inner)
-                .apply(record.newRecord(
-                        record.topic(),
-                        record.kafkaPartition(),
-                        record.keySchema(),
-                        record.key(),
-                        data.schema(),
-                        data.value(),
-                        record.timestamp()));
+        R result = Objects.requireNonNull(inner).apply(RecordPath.withValue(record, data.schema(), data.value()));
         if (result == null || (data.schema() != null && result.valueSchema() == null)) {
             throw new DataException(
                     "The nested transformation drops its field or the field's schema: use ExpressionFilter or ExpressionMapping instead");
@@ -128,11 +117,6 @@ public final class Nested<R extends ConnectRecord<R>> implements Transformation<
             }
         }
         return new SchemaAndValue(schemas.get(schema), null);
-    }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.jspecify.annotations.Nullable;
 
@@ -65,14 +66,19 @@ record RecordPath(String root, List<String> names) {
                         record.valueSchema(),
                         record.value(),
                         record.timestamp())
-                : record.newRecord(
-                        record.topic(),
-                        record.kafkaPartition(),
-                        record.keySchema(),
-                        record.key(),
-                        data.schema(),
-                        data.value(),
-                        record.timestamp());
+                : withValue(record, data.schema(), data.value());
+    }
+
+    static <R extends ConnectRecord<R>> R withValue(
+            ConnectRecord<R> record, @Nullable Schema schema, @Nullable Object value) {
+        return record.newRecord(
+                record.topic(),
+                record.kafkaPartition(),
+                record.keySchema(),
+                record.key(),
+                schema,
+                value,
+                record.timestamp());
     }
 
     /** Returns the data at a path in the key or value, or null if there is none. It is optional if a struct around it is. */

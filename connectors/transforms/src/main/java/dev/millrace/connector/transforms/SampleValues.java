@@ -2,9 +2,12 @@ package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.connect.Fields;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Timestamp;
@@ -39,5 +42,22 @@ final class SampleValues {
         } catch (ValueException e) {
             throw new IllegalStateException("each type of number has a one", e);
         }
+    }
+
+    /** Returns the record with a sample in each null field of its value. */
+    static ConnectRecord<?> fillNulls(ConnectRecord<?> record) {
+        return record.value() instanceof Struct value
+                ? RecordPath.withValue(record, record.valueSchema(), fillNulls(value))
+                : record;
+    }
+
+    private static Struct fillNulls(Struct struct) {
+        Struct filled = new Struct(struct.schema());
+        for (Field field : struct.schema().fields()) {
+            Object value = Fields.value(struct, field);
+            Object present = value == null ? of(field.schema()) : value;
+            filled.put(field, present instanceof Struct nested ? fillNulls(nested) : present);
+        }
+        return filled;
     }
 }

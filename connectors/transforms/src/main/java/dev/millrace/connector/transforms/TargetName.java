@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.errors.DataException;
 
@@ -15,7 +14,7 @@ import org.apache.kafka.connect.errors.DataException;
  * Makes a record's topic the name of a table, index or file: without a prefix, and with an underscore for each character
  * but letters and digits. Unlike a RegexRouter, it lets no two topics share a name. One thread only.
  */
-public final class TargetName<R extends ConnectRecord<R>> implements TableTransform<R>, Versioned {
+public final class TargetName<R extends ConnectRecord<R>> extends RecordPlugin implements TableTransform<R> {
 
     private static final String PREFIX = "prefix.regex";
     private static final Pattern SPECIAL = Pattern.compile("[^a-zA-Z0-9]");
@@ -34,14 +33,14 @@ public final class TargetName<R extends ConnectRecord<R>> implements TableTransf
                         PREFIX,
                         ConfigDef.Type.STRING,
                         "",
-                        SharedSettings.parsedBy(Pattern::compile),
+                        parsedBy(Pattern::compile),
                         ConfigDef.Importance.HIGH,
                         "A regular expression for the beginning of a topic's name, which is left out.");
     }
 
     @Override
-    public void configure(Map<String, ?> settings) {
-        prefix = Pattern.compile("^(?:" + new AbstractConfig(config(), settings, false).getString(PREFIX) + ")");
+    void configure(AbstractConfig config) {
+        prefix = Pattern.compile("^(?:" + config.getString(PREFIX) + ")");
     }
 
     @Override
@@ -68,12 +67,4 @@ public final class TargetName<R extends ConnectRecord<R>> implements TableTransf
         targetsByTopic.put(topic, target);
         return target;
     }
-
-    @Override
-    public String version() {
-        return SharedSettings.VERSION;
-    }
-
-    @Override
-    public void close() {}
 }

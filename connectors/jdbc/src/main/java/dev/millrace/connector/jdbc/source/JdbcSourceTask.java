@@ -12,7 +12,6 @@ import dev.millrace.rows.contract.problem.Code;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,9 +22,6 @@ import org.slf4j.LoggerFactory;
 
 /** Reads its tables on a thread of its own, so that it can always answer its worker, whatever the database does. */
 public final class JdbcSourceTask extends TableSourceTask {
-
-    public static final String VERSION =
-            Objects.requireNonNullElse(JdbcSourceTask.class.getPackage().getImplementationVersion(), "dev");
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcSourceTask.class);
 
@@ -45,11 +41,6 @@ public final class JdbcSourceTask extends TableSourceTask {
     private volatile boolean needsAllTopics;
     private volatile LongSupplier remainingRows = () -> -1;
     private long emptyPolls;
-
-    @Override
-    public String version() {
-        return VERSION;
-    }
 
     @Override
     public void start(Map<String, String> settings) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -25,9 +24,6 @@ public abstract class FileSinkConnector extends SinkConnector implements TableSi
 
     private static final Logger LOG = LoggerFactory.getLogger(FileSinkConnector.class);
 
-    static final String VERSION =
-            Objects.requireNonNullElse(FileSinkConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private Map<String, String> properties = Map.of();
 
     /** Reads the settings of the format. */
@@ -36,11 +32,6 @@ public abstract class FileSinkConnector extends SinkConnector implements TableSi
     /** Returns the setting at which a problem of the folder is shown. */
     protected String outputSetting() {
         return SinkSettings.OUTPUT_PATH;
-    }
-
-    @Override
-    public String version() {
-        return VERSION;
     }
 
     @Override

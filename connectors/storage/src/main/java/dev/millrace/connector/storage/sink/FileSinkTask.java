@@ -23,11 +23,6 @@ public abstract class FileSinkTask extends TableSinkTask {
     protected abstract SinkFormat format(Map<String, String> settings);
 
     @Override
-    public String version() {
-        return FileSinkConnector.VERSION;
-    }
-
-    @Override
     protected TableWriter openWriter(Map<String, String> settings) {
         return new FileTableWriter(format(settings), context, clockMs);
     }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.config.Config;
@@ -31,9 +30,6 @@ import org.apache.kafka.connect.source.SourceConnector;
  */
 public abstract class FileSourceConnector extends SourceConnector implements TableSource {
 
-    static final String VERSION =
-            Objects.requireNonNullElse(FileSourceConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private Map<String, String> properties = Map.of();
     private boolean movesFiles;
 
@@ -47,11 +43,6 @@ public abstract class FileSourceConnector extends SourceConnector implements Tab
 
     /** @throws IllegalArgumentException when the format's own entries of an altered offset are invalid */
     protected void checkFormatState(Map<String, Object> formatState) {}
-
-    @Override
-    public String version() {
-        return VERSION;
-    }
 
     @Override
     public Class<? extends Task> taskClass() {

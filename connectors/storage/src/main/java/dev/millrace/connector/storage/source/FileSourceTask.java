@@ -61,11 +61,6 @@ public abstract class FileSourceTask extends TableSourceTask {
     private long pauseLeftMs;
     private final AtomicBoolean offsetsCommitted = new AtomicBoolean();
 
-    @Override
-    public String version() {
-        return FileSourceConnector.VERSION;
-    }
-
     /** Reads the settings of the format. */
     protected abstract SourceFormat format(Map<String, String> settings);
 

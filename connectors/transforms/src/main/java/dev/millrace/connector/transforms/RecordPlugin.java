@@ -1,20 +1,34 @@
 package dev.millrace.connector.transforms;
 
+import dev.millrace.rows.contract.PluginVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.connect.components.Versioned;
 
-/** The definitions that the plugins share. */
-final class SharedSettings {
-
-    static final String VERSION =
-            Objects.requireNonNullElse(SharedSettings.class.getPackage().getImplementationVersion(), "dev");
+/** The common part of the transformations and the predicate. */
+abstract class RecordPlugin implements Versioned {
 
     static final String SQL_RULES = "sql.rules";
 
-    private SharedSettings() {}
+    public abstract ConfigDef config();
+
+    abstract void configure(AbstractConfig config);
+
+    public void configure(Map<String, ?> settings) {
+        configure(new AbstractConfig(config(), settings, false));
+    }
+
+    @Override
+    public String version() {
+        return PluginVersion.of(getClass());
+    }
+
+    public void close() {}
 
     static ConfigDef withSqlRules(ConfigDef definition) {
         return definition.define(
