@@ -3,8 +3,10 @@ package dev.millrace.connector.support;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.jspecify.annotations.Nullable;
 
 /** Reads settings whose text has a syntax of its own. A failure is a {@link SettingException}. */
 public final class SettingValues {
@@ -18,6 +20,18 @@ public final class SettingValues {
         } catch (IllegalArgumentException e) {
             throw new SettingException(setting, Problem.from(e));
         }
+    }
+
+    /** Returns the constant for a validated choice, such as {@code DEAD_LETTER} for {@code dead-letter}. */
+    public static <E extends Enum<E>> E choice(AbstractConfig settings, String setting, Class<E> type) {
+        return Enum.valueOf(
+                type, settings.getString(setting).toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** Returns null for a setting that is missing or blank. */
+    public static @Nullable String text(AbstractConfig settings, String setting) {
+        String value = settings.getString(setting);
+        return value == null || value.isBlank() ? null : value.strip();
     }
 
     public static ZoneId zone(AbstractConfig settings, String setting) {

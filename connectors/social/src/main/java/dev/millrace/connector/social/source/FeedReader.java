@@ -5,6 +5,7 @@ import dev.millrace.connector.social.source.feed.Cursor;
 import dev.millrace.connector.social.source.feed.Deduplicator;
 import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
+import dev.millrace.connector.social.source.feed.Message;
 import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.feed.Time;
 import dev.millrace.connector.support.BadRowException;
@@ -116,18 +117,21 @@ public final class FeedReader {
         }
 
         @Override
-        public void onPost(Post post, boolean replayed) throws InterruptedException {
-            contact.onPartialAnswer(FeedReader.this);
-            if (deduplicator.add(post, replayed)) {
-                delivered = true;
-                writer.write(post, deduplicator.cursor());
-            }
-        }
-
-        @Override
-        public void onMalformed(String message, BadRowException reason) throws InterruptedException {
-            if (deduplicator.addMalformed(message)) {
-                writer.writeMalformed(message, reason, deduplicator.cursor());
+        public void onMessage(Message message, Feed.Parser parser, boolean replayed) throws DisconnectException {
+            try {
+                Post post = parser.toPost(message.json());
+                if (post == null) {
+                    return;
+                }
+                contact.onPartialAnswer(FeedReader.this);
+                if (deduplicator.add(post, replayed)) {
+                    delivered = true;
+                    writer.write(post, deduplicator.cursor());
+                }
+            } catch (BadRowException e) {
+                if (deduplicator.addMalformed(message.text())) {
+                    writer.writeMalformed(message.text(), e, deduplicator.cursor());
+                }
             }
         }
     }

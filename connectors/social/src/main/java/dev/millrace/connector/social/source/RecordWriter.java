@@ -47,7 +47,7 @@ public final class RecordWriter {
         this.buffer = buffer;
     }
 
-    void write(Post post, Cursor cursor) throws InterruptedException {
+    void write(Post post, Cursor cursor) {
         Struct value = new Struct(POST)
                 .put("id", post.id())
                 .put("created_at", Date.from(post.createdAt()))
@@ -71,7 +71,7 @@ public final class RecordWriter {
         return new Table(config.topic(), Schema.STRING_SCHEMA, POST);
     }
 
-    void writeMalformed(String message, BadRowException reason, Cursor cursor) throws InterruptedException {
+    void writeMalformed(String message, BadRowException reason, Cursor cursor) {
         switch (config.malformedMessages()) {
             case FAIL ->
                 throw Code.BAD_ROW.error(

@@ -10,20 +10,18 @@ import dev.millrace.connector.social.source.mastodon.Timeline;
 import dev.millrace.connector.social.source.x.StreamRules;
 import dev.millrace.connector.social.source.x.XFeed;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
+import dev.millrace.rows.contract.PluginVersion;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** The checked settings of the connector. */
 public final class SocialSourceConfig extends AbstractConfig {
-
-    public static final String VERSION =
-            Objects.requireNonNullElse(SocialSourceConfig.class.getPackage().getImplementationVersion(), "dev");
 
     private static final int DIDS_MAX = 10_000;
 
@@ -35,7 +33,7 @@ public final class SocialSourceConfig extends AbstractConfig {
     /** @throws ConfigException in one line, when a setting is wrong */
     public SocialSourceConfig(Map<String, String> settings) {
         super(SocialSettings.definition(), settings, false);
-        network = Network.valueOf(constantName(SocialSettings.NETWORK));
+        network = SettingValues.choice(this, SocialSettings.NETWORK, Network.class);
         url = parseUrl();
         token = parseToken();
         String name = getString(SocialSettings.TIMELINE);
@@ -52,10 +50,6 @@ public final class SocialSourceConfig extends AbstractConfig {
             throw SettingException.of(
                     SocialSettings.LOOKBACK, "X replays posts only with backfill: set {x.backfill.minutes} too");
         }
-    }
-
-    private String constantName(String setting) {
-        return getString(setting).toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     private URI parseUrl() {
@@ -121,7 +115,7 @@ public final class SocialSourceConfig extends AbstractConfig {
     public Feed newFeed(Time time) {
         int lengthMax = getInt(SocialSettings.MESSAGE_LENGTH);
         var client = new ApiClient(
-                "millrace-social/" + VERSION,
+                "millrace-social/" + PluginVersion.of(getClass()),
                 token,
                 Duration.ofMillis(getInt(SocialSettings.READ_TIMEOUT)),
                 lengthMax,
@@ -165,7 +159,7 @@ public final class SocialSourceConfig extends AbstractConfig {
     }
 
     MalformedMessages malformedMessages() {
-        return MalformedMessages.valueOf(constantName(SocialSettings.MALFORMED));
+        return SettingValues.choice(this, SocialSettings.MALFORMED, MalformedMessages.class);
     }
 
     String malformedTopic() {

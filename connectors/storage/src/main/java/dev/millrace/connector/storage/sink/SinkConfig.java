@@ -16,7 +16,6 @@ import dev.millrace.rows.connect.ValueText;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -143,10 +142,6 @@ public final class SinkConfig implements AutoCloseable {
         };
     }
 
-    private String choice(String setting) {
-        return settings.getString(setting).toUpperCase(Locale.ROOT);
-    }
-
     private FileNameTemplate fileName(Map<String, Object> properties) {
         String text = settings.getString(SinkSettings.FILE_NAME);
         FileNameTemplate template =
@@ -164,7 +159,7 @@ public final class SinkConfig implements AutoCloseable {
             throw new SettingException(SinkSettings.PARTS, "name at least one of " + RecordColumns.PARTS);
         }
         List<String> fields = settings.getList(SinkSettings.FIELDS);
-        boolean flattens = choice(SinkSettings.NESTED).equals("FLATTEN");
+        boolean flattens = settings.getString(SinkSettings.NESTED).equalsIgnoreCase("flatten");
         return SettingValues.read(
                 SinkSettings.PARTS, () -> new RecordColumns(parts, fields, flattens, fieldsOnlyInFolders()));
     }
@@ -203,7 +198,7 @@ public final class SinkConfig implements AutoCloseable {
     }
 
     private NullValues nullValues() {
-        return NullValues.valueOf(choice(SinkSettings.NULL_VALUES));
+        return SettingValues.choice(settings, SinkSettings.NULL_VALUES, NullValues.class);
     }
 
     public ZoneId zone() {
@@ -222,7 +217,7 @@ public final class SinkConfig implements AutoCloseable {
     public Compression compression() {
         return settings.typeOf(SinkSettings.COMPRESSION) == null
                 ? Compression.NONE
-                : Compression.valueOf(choice(SinkSettings.COMPRESSION));
+                : SettingValues.choice(settings, SinkSettings.COMPRESSION, Compression.class);
     }
 
     RollLimits rollLimits() {

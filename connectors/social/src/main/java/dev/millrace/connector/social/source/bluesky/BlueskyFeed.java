@@ -5,10 +5,8 @@ import dev.millrace.connector.social.source.feed.DisconnectException;
 import dev.millrace.connector.social.source.feed.Feed;
 import dev.millrace.connector.social.source.feed.Json;
 import dev.millrace.connector.social.source.feed.Message;
-import dev.millrace.connector.social.source.feed.Post;
 import dev.millrace.connector.social.source.http.ApiClient;
 import dev.millrace.connector.social.source.http.WebSocketStream;
-import dev.millrace.connector.support.BadRowException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +54,7 @@ public final class BlueskyFeed implements Feed {
             }
             listener.onOpen();
             for (Message message = stream.next(); message != null; message = stream.next()) {
-                deliver(message, listener);
+                listener.onMessage(message, JetstreamEvents::toPost, true);
             }
         }
     }
@@ -65,16 +63,5 @@ public final class BlueskyFeed implements Feed {
         return url + "?wantedCollections=" + JetstreamEvents.POSTS
                 + (dids.isEmpty() ? "" : "&requireHello=true")
                 + (cursor == null ? "" : "&cursor=" + Math.max(cursor.floor() + 1, cursor.newest() - REWIND_US_MAX));
-    }
-
-    private static void deliver(Message message, Listener listener) throws InterruptedException {
-        try {
-            Post post = JetstreamEvents.toPost(message.json());
-            if (post != null) {
-                listener.onPost(post, true);
-            }
-        } catch (BadRowException e) {
-            listener.onMalformed(message.text(), e);
-        }
     }
 }

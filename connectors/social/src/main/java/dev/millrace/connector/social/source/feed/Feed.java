@@ -1,5 +1,6 @@
 package dev.millrace.connector.social.source.feed;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connector.support.BadRowException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +23,20 @@ public interface Feed {
      */
     void read(@Nullable Cursor cursor, Listener listener) throws DisconnectException, InterruptedException;
 
+    /** Converts the messages of a network. */
+    interface Parser {
+
+        /** Returns null for a message that has no new post. */
+        @Nullable
+        Post toPost(JsonNode message) throws BadRowException, DisconnectException;
+    }
+
     /** Receives the events of a connection. Blocks while it has no room. */
     interface Listener {
 
         void onOpen();
 
         /** @param replayed whether the connection also delivers posts from before it was opened */
-        void onPost(Post post, boolean replayed) throws InterruptedException;
-
-        void onMalformed(String message, BadRowException reason) throws InterruptedException;
+        void onMessage(Message message, Parser parser, boolean replayed) throws DisconnectException;
     }
 }

@@ -76,7 +76,7 @@ public final class MastodonFeed implements Feed {
             for (Message line = stream.nextLine(); line != null; line = stream.nextLine()) {
                 ServerSentEvents.Event event = events.onLine(line);
                 if (event != null && event.name().equals("update")) {
-                    deliver(event.data(), false, listener);
+                    listener.onMessage(event.data(), this::toPost, false);
                 }
             }
         }
@@ -137,7 +137,7 @@ public final class MastodonFeed implements Feed {
             for (JsonNode status : page) {
                 String text = status.toString();
                 int length = Math.min(text.length(), messageLengthMax);
-                deliver(new Message(text.substring(0, length), length < text.length()), true, listener);
+                listener.onMessage(new Message(text.substring(0, length), length < text.length()), this::toPost, true);
             }
             if (lastId(page) <= position) {
                 break;
@@ -179,14 +179,7 @@ public final class MastodonFeed implements Feed {
         return status.path("id").asLong();
     }
 
-    private void deliver(Message message, boolean replayed, Listener listener) throws InterruptedException {
-        try {
-            Post post = Statuses.toPost(message.json(), Instant.ofEpochMilli(time.nowMs()));
-            if (post != null) {
-                listener.onPost(post, replayed);
-            }
-        } catch (BadRowException e) {
-            listener.onMalformed(message.text(), e);
-        }
+    private @Nullable Post toPost(JsonNode status) throws BadRowException {
+        return Statuses.toPost(status, Instant.ofEpochMilli(time.nowMs()));
     }
 }

@@ -61,7 +61,7 @@ public final class XFeed implements Feed {
             listener.onOpen();
             for (Message line = stream.nextLine(); line != null; line = stream.nextLine()) {
                 if (!line.text().isBlank()) { // An empty line is a heartbeat.
-                    deliver(line, minutes > 0, listener);
+                    listener.onMessage(line, this::toPost, minutes > 0);
                 }
             }
         }
@@ -72,21 +72,7 @@ public final class XFeed implements Feed {
         return Math.min((gapMs + OVERLAP_MS) / MINUTE_MS + 1, backfillMinutesMax);
     }
 
-    private void deliver(Message line, boolean replayed, Listener listener)
-            throws DisconnectException, InterruptedException {
-        try {
-            JsonNode message = line.json();
-            requireNoDisconnect(message);
-            Post post = Tweets.toPost(message);
-            if (post != null) {
-                listener.onPost(post, replayed);
-            }
-        } catch (BadRowException e) {
-            listener.onMalformed(line.text(), e);
-        }
-    }
-
-    private void requireNoDisconnect(JsonNode message) throws DisconnectException {
+    private @Nullable Post toPost(JsonNode message) throws BadRowException, DisconnectException {
         if (message.has("connection_issue")) {
             throw DisconnectException.server(client.quote(message.path("detail").asText()));
         }
@@ -95,5 +81,6 @@ public final class XFeed implements Feed {
             throw DisconnectException.network("X ends the stream: "
                     + client.quote(message.at("/errors/0/title").asText()));
         }
+        return Tweets.toPost(message);
     }
 }

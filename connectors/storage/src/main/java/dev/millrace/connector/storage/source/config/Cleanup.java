@@ -4,10 +4,10 @@ import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -25,8 +25,6 @@ public record Cleanup(
         @Nullable Location finished,
         @Nullable Location failed) {
 
-    static final Cleanup NONE = new Cleanup(CleanupPolicy.NONE, null, null);
-
     /**
      * Reads the settings.
      *
@@ -34,9 +32,8 @@ public record Cleanup(
      */
     static Cleanup of(AbstractConfig settings, Stores stores) {
         Location finished = folder(settings, stores, FileSettings.FINISHED_PATH);
-        String name = settings.getString(FileSettings.CLEANUP_POLICY);
-        CleanupPolicy policy = name != null
-                ? CleanupPolicy.valueOf(name.toUpperCase(Locale.ROOT))
+        CleanupPolicy policy = settings.getString(FileSettings.CLEANUP_POLICY) != null
+                ? SettingValues.choice(settings, FileSettings.CLEANUP_POLICY, CleanupPolicy.class)
                 : finished == null ? CleanupPolicy.NONE : CleanupPolicy.MOVE;
         boolean moves = policy == CleanupPolicy.MOVE || policy == CleanupPolicy.MOVEBYDATE;
         if (moves && finished == null) {

@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.source.config;
 import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.FileOrder;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -74,14 +75,7 @@ public final class FileSettings {
                         MALFORMED_ROWS,
                         ConfigDef.Type.STRING,
                         null,
-                        ConfigDef.LambdaValidator.with(
-                                (name, value) -> {
-                                    if (value != null) {
-                                        ConfigDef.ValidString.in(MalformedRows.SETTINGS)
-                                                .ensureValid(name, value);
-                                    }
-                                },
-                                () -> "[fail, skip, dead-letter]"),
+                        orNull(ConfigDef.ValidString.in("fail", "skip", "dead-letter"), "[fail, skip, dead-letter]"),
                         ConfigDef.Importance.HIGH,
                         "The handling of rows that can't be read, or have a value of another type: "
                                 + "fail (the default), skip, or dead-letter.")
@@ -219,18 +213,18 @@ public final class FileSettings {
 
     /** Accepts the names of constants in any letter case, and null. */
     private static ConfigDef.Validator oneOf(Enum<?>... constants) {
-        String[] names = new String[constants.length];
-        for (int i = 0; i < names.length; i++) {
-            names[i] = constants[i].name();
-        }
-        ConfigDef.Validator valid = ConfigDef.CaseInsensitiveValidString.in(names);
+        String[] names = Stream.of(constants).map(Enum::name).toArray(String[]::new);
+        return orNull(ConfigDef.CaseInsensitiveValidString.in(names), String.join(", ", names));
+    }
+
+    private static ConfigDef.Validator orNull(ConfigDef.Validator valid, String description) {
         return ConfigDef.LambdaValidator.with(
                 (name, value) -> {
                     if (value != null) {
                         valid.ensureValid(name, value);
                     }
                 },
-                () -> String.join(", ", names));
+                () -> description);
     }
 
     private static ConfigDef.Validator notEmpty() {

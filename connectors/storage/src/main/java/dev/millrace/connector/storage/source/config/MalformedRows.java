@@ -1,7 +1,5 @@
 package dev.millrace.connector.storage.source.config;
 
-import java.util.Locale;
-
 /** The handling of malformed rows. */
 public enum MalformedRows {
     /** The task fails and names the row. */
@@ -9,11 +7,5 @@ public enum MalformedRows {
     /** The row is skipped and counted in the log. */
     SKIP,
     /** The row goes to a separate topic, in its order among the others. */
-    DEAD_LETTER;
-
-    static final String[] SETTINGS = {"fail", "skip", "dead-letter"};
-
-    static MalformedRows of(String setting) {
-        return valueOf(setting.toUpperCase(Locale.ROOT).replace('-', '_'));
-    }
+    DEAD_LETTER
 }

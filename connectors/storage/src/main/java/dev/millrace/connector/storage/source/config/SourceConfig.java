@@ -4,10 +4,10 @@ import dev.millrace.connector.storage.Stores;
 import dev.millrace.connector.storage.source.file.FileOrder;
 import dev.millrace.connector.storage.store.FileLook;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.connect.Mirror;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -178,20 +178,18 @@ public final class SourceConfig {
     }
 
     private static MalformedRows malformedRows(AbstractConfig settings) {
-        String setting = settings.getString(FileSettings.MALFORMED_ROWS);
-        if (setting == null) {
+        if (settings.getString(FileSettings.MALFORMED_ROWS) == null) {
             return settings.getBoolean(FileSettings.HALT_ON_ERROR) ? MalformedRows.FAIL : MalformedRows.SKIP;
         }
-        return MalformedRows.of(setting);
+        return SettingValues.choice(settings, FileSettings.MALFORMED_ROWS, MalformedRows.class);
     }
 
     private static TimestampMode timestampMode(AbstractConfig settings) {
-        String name = settings.getString(FileSettings.TIMESTAMP_MODE);
         String field = settings.getString(FileSettings.TIMESTAMP_FIELD);
-        if (name == null) {
+        if (settings.getString(FileSettings.TIMESTAMP_MODE) == null) {
             return field == null ? TimestampMode.PROCESS_TIME : TimestampMode.FIELD;
         }
-        TimestampMode mode = TimestampMode.valueOf(name.toUpperCase(Locale.ROOT));
+        TimestampMode mode = SettingValues.choice(settings, FileSettings.TIMESTAMP_MODE, TimestampMode.class);
         if (mode == TimestampMode.FIELD && field == null) {
             throw SettingException.of(FileSettings.TIMESTAMP_FIELD, "needed with {timestamp.mode=FIELD}");
         }

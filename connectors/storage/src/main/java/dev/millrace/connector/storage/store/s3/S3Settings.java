@@ -1,6 +1,7 @@
 package dev.millrace.connector.storage.store.s3;
 
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -127,8 +128,7 @@ public final class S3Settings {
     /** Returns null for an empty setting. */
     @Nullable
     String text(String setting) {
-        String value = settings.getString(setting);
-        return value == null || value.isBlank() ? null : value;
+        return SettingValues.text(settings, setting);
     }
 
     int number(String setting) {
