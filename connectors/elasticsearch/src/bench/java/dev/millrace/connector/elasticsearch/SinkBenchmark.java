@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._helpers.bulk.BulkIngester;
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
+import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class SinkBenchmark {
 
     private void ingester(String index) throws IOException {
         ElasticsearchSinkConfig config = new ElasticsearchSinkConfig(Map.of("connection.url", RealElasticsearch.url()));
-        ElasticsearchClient client = Cluster.typed(Cluster.restClient(config.connection()));
+        ElasticsearchClient client = new Rest(config.connection()).typed();
         try (BulkIngester<Void> ingester = BulkIngester.of(bulk -> bulk.client(client)
                 .maxOperations(config.bulk().size())
                 .maxConcurrentRequests(config.bulk().inFlight()))) {

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
+import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,8 +31,10 @@ class ElasticsearchSinkTest {
 
     private Map<String, JsonNode> documents() throws IOException {
         Map<String, JsonNode> documents = new HashMap<>();
-        ElasticsearchClient client = Cluster.typed(Cluster.restClient(
-                new ElasticsearchSinkConfig(Map.of("connection.url", url, "read.timeout.ms", "60000")).connection()));
+        ElasticsearchClient client = new Rest(
+                        new ElasticsearchSinkConfig(Map.of("connection.url", url, "read.timeout.ms", "60000"))
+                                .connection())
+                .typed();
         try {
             client.indices().refresh(refresh -> refresh.index(index));
             client.search(search -> search.index(index).size(10_000), JsonNode.class)

@@ -11,7 +11,6 @@ import dev.millrace.rows.contract.TableSink;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Writes records as documents of Elasticsearch indexes or data streams. */
 public class ElasticsearchSinkConnector extends SinkConnector implements TableSink {
 
-    static final String VERSION = Objects.requireNonNullElse(
-            ElasticsearchSinkConnector.class.getPackage().getImplementationVersion(), "dev");
-
     private final Translation translation;
     private Map<String, String> properties = Map.of();
 
@@ -39,11 +35,6 @@ public class ElasticsearchSinkConnector extends SinkConnector implements TableSi
     /** Creates a connector that takes the settings of another product's. */
     protected ElasticsearchSinkConnector(Translation translation) {
         this.translation = translation;
-    }
-
-    @Override
-    public String version() {
-        return VERSION;
     }
 
     @Override

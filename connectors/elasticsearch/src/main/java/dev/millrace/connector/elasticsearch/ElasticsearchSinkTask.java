@@ -13,11 +13,6 @@ public final class ElasticsearchSinkTask extends TableSinkTask implements Contac
     private final Contact contact = new Contact();
 
     @Override
-    public String version() {
-        return ElasticsearchSinkConnector.VERSION;
-    }
-
-    @Override
     protected TableWriter openWriter(Map<String, String> settings) {
         return new IndexWriter(new ElasticsearchSinkConfig(settings), context, contact);
     }

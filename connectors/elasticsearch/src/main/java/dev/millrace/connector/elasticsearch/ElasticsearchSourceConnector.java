@@ -1,9 +1,7 @@
 package dev.millrace.connector.elasticsearch;
 
-import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.ElasticsearchSourceConfig;
 import dev.millrace.connector.elasticsearch.source.IndexDescriptions;
-import dev.millrace.connector.elasticsearch.source.IndexLookup;
 import dev.millrace.connector.elasticsearch.source.IndexMonitor;
 import dev.millrace.connector.elasticsearch.source.SourceSettings;
 import dev.millrace.connector.elasticsearch.source.reading.Position;
@@ -34,20 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElasticsearchSourceConnector extends SourceConnector implements TableSource, Contact.Owner {
 
-    static final String VERSION = ElasticsearchSinkConnector.VERSION;
-
     private static final long FIRST_LOOKUP_MS = 10_000;
 
-    /** The state between start and stop. */
-    private record Running(Map<String, String> settings, Rest rest, IndexMonitor monitor) {}
-
-    private @Nullable Running running;
+    private Map<String, String> properties = Map.of();
+    private @Nullable IndexMonitor monitor;
     private final Contact contact = new Contact();
-
-    @Override
-    public String version() {
-        return VERSION;
-    }
 
     @Override
     public Class<? extends Task> taskClass() {
@@ -78,27 +67,20 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
     @Override
     public void start(Map<String, String> settings) {
         ElasticsearchSourceConfig config = new ElasticsearchSourceConfig(settings);
-        Rest rest = new Rest(config.connection());
-        IndexMonitor monitor = new IndexMonitor(
-                config.connector() + "-indexes",
-                new IndexLookup(rest, config.indexes()),
-                config.indexPollIntervalMs(),
-                contact,
-                () -> context().requestTaskReconfiguration());
-        running = new Running(Map.copyOf(settings), rest, monitor);
-        monitor.start();
+        properties = Map.copyOf(settings);
+        monitor = new IndexMonitor(config, contact, () -> context().requestTaskReconfiguration());
     }
 
     @Override
     public List<Map<String, String>> taskConfigs(int maxTasks) {
-        Running connector = Objects.requireNonNull(running, "the connector is not started");
-        List<Shard> shards = connector.monitor().shards(FIRST_LOOKUP_MS);
+        List<Shard> shards =
+                Objects.requireNonNull(monitor, "the connector is not started").shards(FIRST_LOOKUP_MS);
         if (shards.isEmpty()) {
             return List.of();
         }
         return ConnectorUtils.groupPartitions(shards, Math.min(maxTasks, shards.size())).stream()
                 .map(group -> {
-                    Map<String, String> settings = new HashMap<>(connector.settings());
+                    Map<String, String> settings = new HashMap<>(properties);
                     settings.putAll(ElasticsearchSourceConfig.ofTask(group));
                     return settings;
                 })
@@ -107,12 +89,9 @@ public final class ElasticsearchSourceConnector extends SourceConnector implemen
 
     @Override
     public void stop() {
-        Running connector = running;
-        if (connector == null) {
-            return;
+        if (monitor != null) {
+            monitor.close();
         }
-        connector.monitor().close();
-        connector.rest().closeOrWarn();
     }
 
     @Override

@@ -44,11 +44,6 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
     private @Nullable Rest client;
     private volatile List<String> topics = List.of();
 
-    @Override
-    public String version() {
-        return ElasticsearchSourceConnector.VERSION;
-    }
-
     /** Starts reading after the last documents whose records are stored. The cluster may be unavailable. */
     @Override
     public void start(Map<String, String> settings) {

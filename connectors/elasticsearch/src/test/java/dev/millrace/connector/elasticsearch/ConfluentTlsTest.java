@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -67,7 +66,8 @@ class ConfluentTlsTest {
                 "elastic.https.ssl.keystore.location=" + store,
                 "elastic.https.ssl.keystore.password=of-store",
                 "elastic.https.ssl.key.password=of-key");
-        try (RestClient client = Cluster.restClient(new ElasticsearchSinkConfig(settings).connection())) {
+        try (RestClient client =
+                new ElasticsearchSinkConfig(settings).connection().restClient()) {
             return client.performRequest(new Request("GET", "/"))
                     .getStatusLine()
                     .getStatusCode();

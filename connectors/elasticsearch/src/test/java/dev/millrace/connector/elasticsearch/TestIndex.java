@@ -2,7 +2,6 @@ package dev.millrace.connector.elasticsearch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
 import dev.millrace.testing.Patience;
 import java.io.IOException;
@@ -24,11 +23,12 @@ public final class TestIndex implements AutoCloseable {
     /** Names an index that the test creates in another way. */
     TestIndex(String name) {
         this.name = name;
-        this.client = Cluster.restClient(new ElasticsearchSinkConfig(Map.of(
+        this.client = new ElasticsearchSinkConfig(Map.of(
                         "connection.url", RealElasticsearch.url(),
                         "connection.timeout.ms", String.valueOf(Patience.LIMIT_MS),
                         "read.timeout.ms", String.valueOf(Patience.LIMIT_MS)))
-                .connection());
+                .connection()
+                .restClient();
     }
 
     /** Creates the index. The mapping is the JSON of its properties. */

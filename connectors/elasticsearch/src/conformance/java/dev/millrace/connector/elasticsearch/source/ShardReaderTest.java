@@ -10,6 +10,7 @@ import dev.millrace.testing.Patience;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,7 @@ class ShardReaderTest {
                     "index.names", index.name,
                     "incrementing.field.name", "at"));
             List<Object> ids = new ArrayList<>();
-            ShardReader.Pages pages = page -> page.records().forEach(record -> ids.add(record.key()));
+            Consumer<Page> pages = page -> page.records().forEach(record -> ids.add(record.key()));
             try (Rest rest = new Rest(config.connection())) {
                 Shard shard = new Shard(index.name, false, index.name, "uuid", 0, 1, List.of());
                 ShardReader reader = new ShardReader(shard, config, rest, null, null, ids::add);

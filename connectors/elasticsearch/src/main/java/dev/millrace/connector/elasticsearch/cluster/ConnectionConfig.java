@@ -1,14 +1,30 @@
 package dev.millrace.connector.elasticsearch.cluster;
 
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
+import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.SSLContext;
+import org.apache.http.Header;
+import org.apache.http.HttpHost;
+import org.apache.http.auth.AuthScope;
+import org.apache.http.auth.UsernamePasswordCredentials;
+import org.apache.http.conn.ssl.NoopHostnameVerifier;
+import org.apache.http.impl.client.BasicCredentialsProvider;
+import org.apache.http.message.BasicHeader;
+import org.apache.http.ssl.SSLContextBuilder;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.types.Password;
+import org.elasticsearch.client.RestClient;
+import org.elasticsearch.client.RestClientBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** The settings for the connection, typed and checked against each other. Immutable. */
+/** Checks the settings for the connection, and creates clients from them. Immutable. */
 public final class ConnectionConfig {
 
     /** The reaction to temporary errors. */
@@ -16,14 +32,10 @@ public final class ConnectionConfig {
 
         private static final long BACKOFF_MS_MAX = 60_000;
 
-        /**
-         * Returns the pause before the next attempt. It doubles with each failure.
-         *
-         * @param random 0 to 1; keeps tasks from returning all at once
-         */
-        public long pauseMs(int failures, double random) {
+        /** Returns the pause before the next attempt. It doubles with each failure, and varies so that tasks do not return all at once. */
+        public long pauseMs(int failures) {
             long longest = Math.min(backoffMs << Math.min(failures - 1, 20), BACKOFF_MS_MAX);
-            return longest / 2 + Math.round(random * longest / 2);
+            return longest / 2 + Math.round(ThreadLocalRandom.current().nextDouble() * longest / 2);
         }
     }
 
@@ -64,46 +76,81 @@ public final class ConnectionConfig {
         throw new SettingException(ConnectionSettings.URL, "expected addresses such as http://localhost:9200");
     }
 
-    List<URI> urls() {
-        return urls;
-    }
-
     public Retries retries() {
         return new Retries(
                 settings.getInt(ConnectionSettings.MAX_RETRIES), settings.getLong(ConnectionSettings.RETRY_BACKOFF_MS));
     }
 
-    int connectTimeoutMs() {
-        return settings.getInt(ConnectionSettings.CONNECT_TIMEOUT_MS);
+    /** @throws SettingException when a key store or trust store can't be read */
+    public RestClient restClient() {
+        HttpHost[] nodes = urls.stream()
+                .map(url -> new HttpHost(url.getHost(), url.getPort(), url.getScheme()))
+                .toArray(HttpHost[]::new);
+        SSLContext ssl = ssl();
+        String user = text(ConnectionSettings.USER);
+        String password = password(ConnectionSettings.PASSWORD);
+        RestClientBuilder builder = RestClient.builder(nodes)
+                .setCompressionEnabled(settings.getBoolean(ConnectionSettings.COMPRESSION))
+                .setRequestConfigCallback(
+                        request -> request.setConnectTimeout(settings.getInt(ConnectionSettings.CONNECT_TIMEOUT_MS))
+                                .setSocketTimeout(settings.getInt(ConnectionSettings.READ_TIMEOUT_MS)))
+                .setHttpClientConfigCallback(http -> {
+                    if (user != null && password != null) {
+                        BasicCredentialsProvider credentials = new BasicCredentialsProvider();
+                        credentials.setCredentials(AuthScope.ANY, new UsernamePasswordCredentials(user, password));
+                        http.setDefaultCredentialsProvider(credentials);
+                    }
+                    if (!settings.getBoolean(ConnectionSettings.VERIFY_HOST)) {
+                        http.setSSLHostnameVerifier(NoopHostnameVerifier.INSTANCE);
+                    }
+                    return ssl == null ? http : http.setSSLContext(ssl);
+                });
+        String path = urls.get(0).getPath();
+        if (path != null && path.length() > 1) {
+            builder.setPathPrefix(path);
+        }
+        String apiKey = password(ConnectionSettings.API_KEY);
+        if (apiKey != null) {
+            builder.setDefaultHeaders(new Header[] {new BasicHeader("Authorization", "ApiKey " + apiKey)});
+        }
+        return builder.build();
     }
 
-    int readTimeoutMs() {
-        return settings.getInt(ConnectionSettings.READ_TIMEOUT_MS);
+    private @Nullable SSLContext ssl() {
+        String truststore = text(ConnectionSettings.TRUSTSTORE);
+        String keystore = text(ConnectionSettings.KEYSTORE);
+        if (truststore == null && keystore == null) {
+            return null;
+        }
+        SSLContextBuilder ssl = new SSLContextBuilder();
+        String setting = truststore == null ? ConnectionSettings.KEYSTORE : ConnectionSettings.TRUSTSTORE;
+        try {
+            if (truststore != null) {
+                ssl.loadTrustMaterial(
+                        new File(truststore), characters(password(ConnectionSettings.TRUSTSTORE_PASSWORD)));
+            }
+            if (keystore != null) {
+                setting = ConnectionSettings.KEYSTORE;
+                char[] password = characters(password(ConnectionSettings.KEYSTORE_PASSWORD));
+                char[] keyPassword = characters(password(ConnectionSettings.KEY_PASSWORD));
+                ssl.loadKeyMaterial(new File(keystore), password, keyPassword == null ? password : keyPassword);
+            }
+            return ssl.build();
+        } catch (IOException | GeneralSecurityException e) {
+            throw new SettingException(setting, "can't be read: " + e.getMessage());
+        }
     }
 
-    boolean verifiesHost() {
-        return settings.getBoolean(ConnectionSettings.VERIFY_HOST);
+    private static char @Nullable [] characters(@Nullable String password) {
+        return password == null ? null : password.toCharArray();
     }
 
-    boolean compresses() {
-        return settings.getBoolean(ConnectionSettings.COMPRESSION);
+    private @Nullable String text(String name) {
+        return SettingValues.text(settings, name);
     }
 
     /** Returns the setting, or null if it is not set or empty. */
-    @Nullable
-    String text(String name) {
-        return text(settings, name);
-    }
-
-    /** Returns the setting, or null if it is not set or empty. */
-    public static @Nullable String text(AbstractConfig settings, String name) {
-        String value = settings.getString(name);
-        return value == null || value.isBlank() ? null : value.strip();
-    }
-
-    /** Returns the setting, or null if it is not set or empty. */
-    @Nullable
-    String password(String name) {
+    private @Nullable String password(String name) {
         Password value = settings.getPassword(name);
         return value == null || value.value().isEmpty() ? null : value.value();
     }

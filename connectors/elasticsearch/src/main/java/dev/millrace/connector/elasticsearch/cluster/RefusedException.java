@@ -2,9 +2,13 @@ package dev.millrace.connector.elasticsearch.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.Set;
 
 /** A request that the cluster has answered with an error. */
 public final class RefusedException extends IOException {
+
+    /** Too many requests, and errors of the server or of a proxy before it. */
+    public static final Set<Integer> TEMPORARY_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
 
     private final int status;
     private final String type;
@@ -43,7 +47,7 @@ public final class RefusedException extends IOException {
 
     /** Returns whether a retry may help. */
     public boolean isTemporary() {
-        return Statuses.isTemporary(status) || type.equals("search_context_missing_exception");
+        return TEMPORARY_STATUSES.contains(status) || type.equals("search_context_missing_exception");
     }
 
     /** Returns whether the index is deleted or closed. */

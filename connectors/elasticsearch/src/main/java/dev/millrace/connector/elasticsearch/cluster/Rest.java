@@ -1,5 +1,8 @@
 package dev.millrace.connector.elasticsearch.cluster;
 
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.json.jackson.JacksonJsonpMapper;
+import co.elastic.clients.transport.rest_client.RestClientTransport;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +12,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.http.ContentTooLongException;
 import org.apache.http.HttpEntity;
 import org.apache.http.entity.ContentType;
@@ -21,7 +25,7 @@ import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Sends requests with JSON that the typed client would have to interpret: documents, queries and mappings. Thread-safe. */
+/** A connection to the cluster. Sends the JSON that the typed client would have to interpret: documents, queries and mappings. Thread-safe. */
 public final class Rest implements Closeable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,11 +43,20 @@ public final class Rest implements Closeable {
     private final RestClient client;
 
     public Rest(ConnectionConfig config) {
-        this(Cluster.restClient(config));
+        client = config.restClient();
     }
 
-    public Rest(RestClient client) {
-        this.client = client;
+    /** Returns a typed client that shares this connection. */
+    public ElasticsearchClient typed() {
+        return new ElasticsearchClient(new RestClientTransport(client, new JacksonJsonpMapper()));
+    }
+
+    /** Returns the addresses of the nodes, for a message. */
+    public String nodes() {
+        return client.getNodes().stream()
+                .map(node -> node.getHost().toURI())
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 
     /** Returns a path with names in it, which may contain characters that an address can't. */

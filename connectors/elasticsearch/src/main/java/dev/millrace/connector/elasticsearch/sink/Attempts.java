@@ -4,13 +4,12 @@ import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.transport.TransportException;
 import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig.Retries;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
-import dev.millrace.connector.elasticsearch.cluster.Statuses;
 import dev.millrace.connector.elasticsearch.cluster.TooLargeException;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Text;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Set;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.elasticsearch.client.ResponseException;
 import org.slf4j.Logger;
@@ -23,6 +22,9 @@ final class Attempts {
             "; check {connection.username} and {connection.password}, and the rights to write and create indexes");
 
     private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
+    /** Elasticsearch has no reason for these answers to a whole request, but a proxy that restarts gives them. */
+    private static final Set<Integer> DOUBTFUL = Set.of(400, 404, 409);
+
     private static final int DOUBTFUL_MAX = 5;
 
     private final Retries retries;
@@ -68,9 +70,9 @@ final class Attempts {
         String message = failure.toString().replaceAll("\\s+", " ");
         boolean passes = failure instanceof RefusedException refused
                 ? Faults.passes(refused)
-                : Statuses.isTemporary(status) || message.contains("cluster_block_exception");
+                : RefusedException.TEMPORARY_STATUSES.contains(status) || message.contains("cluster_block_exception");
         boolean isUnanswered = status == 0 && !(failure instanceof TooLargeException);
-        if (!passes && !isUnanswered && (!Statuses.isDoubtful(status) || ++doubtful > DOUBTFUL_MAX)) {
+        if (!passes && !isUnanswered && (!DOUBTFUL.contains(status) || ++doubtful > DOUBTFUL_MAX)) {
             String cause = "Elasticsearch refused a request with status " + status + ": " + message;
             throw (status == 401 || status == 403
                             ? Problem.of(Code.ACCESS_DENIED, cause, RIGHTS)
@@ -94,7 +96,7 @@ final class Attempts {
         if (++failures > retries.max()) {
             throw Code.UNREACHABLE.error("given up after {} retries ({max.retries}): {}", retries.max(), error);
         }
-        long pauseMs = retries.pauseMs(failures, ThreadLocalRandom.current().nextDouble());
+        long pauseMs = retries.pauseMs(failures);
         LOG.info("Sending again: failures={} pauseMs={} error={}", failures, pauseMs, error);
         contact.onRetry(this, "Elasticsearch takes no documents: " + error);
         Thread.sleep(pauseMs);

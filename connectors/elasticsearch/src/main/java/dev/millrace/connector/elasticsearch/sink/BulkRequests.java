@@ -1,31 +1,46 @@
 package dev.millrace.connector.elasticsearch.sink;
 
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.VersionType;
-import co.elastic.clients.elasticsearch.core.BulkRequest;
 import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
+import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
 import co.elastic.clients.util.BinaryData;
 import co.elastic.clients.util.ContentType;
+import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 
-/** Converts documents to bulk requests. */
+/** Sends changes as one bulk request, for the sink and for a repair. Thread-safe. */
 public final class BulkRequests {
 
     /** Conflicts between an update and changes by others are resolved by the server first. */
     private static final int RETRIES_ON_CONFLICT = 3;
 
-    private BulkRequests() {}
+    private final ElasticsearchClient client;
 
-    /** @param requiresAlias whether an index that is no alias is refused, instead of being created */
-    static BulkRequest of(List<Document> documents, boolean requiresAlias) {
-        return BulkRequest.of(request -> request.requireAlias(requiresAlias ? true : null)
-                .operations(documents.stream()
-                        .map(document -> operation(document.change(), document.json()))
-                        .toList()));
+    /** Whether an index that is no alias is refused, instead of being created. */
+    private final boolean requiresAlias;
+
+    public BulkRequests(Rest rest, ElasticsearchSinkConfig config) {
+        this.client = rest.typed();
+        this.requiresAlias = config.requiresAlias();
     }
 
-    public static BulkOperation operation(Change change, byte[] document) {
+    /** Returns the result of each change, in order. */
+    public <T> List<BulkResponseItem> send(List<T> writes, Function<T, Change> change, Function<T, byte[]> document)
+            throws IOException {
+        List<BulkOperation> operations = writes.stream()
+                .map(write -> operation(change.apply(write), document.apply(write)))
+                .toList();
+        return client.bulk(request ->
+                        request.requireAlias(requiresAlias ? true : null).operations(operations))
+                .items();
+    }
+
+    private static BulkOperation operation(Change change, byte[] document) {
         return BulkOperation.of(operation -> switch (change.action()) {
             case INDEX ->
                 operation.index(index -> {

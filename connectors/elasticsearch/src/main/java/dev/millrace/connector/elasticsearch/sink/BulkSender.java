@@ -1,6 +1,5 @@
 package dev.millrace.connector.elasticsearch.sink;
 
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
 import dev.millrace.connector.elasticsearch.sink.BulkOutcomes.Outcome;
@@ -28,11 +27,10 @@ final class BulkSender {
     private static final int TOO_LARGE = 413;
     private static final byte[] NO_DOCUMENT = {};
 
-    private final ElasticsearchClient client;
+    private final BulkRequests requests;
     private final Indexes indexes;
     private final Attempts attempts;
     private final Contact contact;
-    private final boolean requiresAlias;
     private final boolean versionsAreOffsets;
     private final boolean namesIndexByFields;
     private final Refusals refusals;
@@ -40,17 +38,16 @@ final class BulkSender {
 
     /** @param finished receives each delivery that needs no further request */
     BulkSender(
-            ElasticsearchClient client,
+            BulkRequests requests,
             Indexes indexes,
             ElasticsearchSinkConfig config,
             Refusals refusals,
             Contact contact,
             Consumer<Delivery> finished) {
-        this.client = client;
+        this.requests = requests;
         this.indexes = indexes;
         this.attempts = new Attempts(config.connection().retries(), contact);
         this.contact = contact;
-        this.requiresAlias = config.requiresAlias();
         this.namesIndexByFields = config.documentRules().index().hasFields();
         this.versionsAreOffsets = config.documentRules().versionsAreOffsets();
         this.refusals = refusals;
@@ -110,7 +107,7 @@ final class BulkSender {
     private List<BulkResponseItem> request(List<Document> documents) throws IOException {
         contact.onRequest(this);
         try {
-            return client.bulk(BulkRequests.of(documents, requiresAlias)).items();
+            return requests.send(documents, Document::change, Document::json);
         } finally {
             contact.onRequestEnd(this);
         }

@@ -1,10 +1,8 @@
 package dev.millrace.connector.elasticsearch.sink;
 
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import dev.millrace.connector.elasticsearch.sink.DeliveredOffsets.Delivery;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.Footprint;
-import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,6 +14,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +37,14 @@ public final class BulkWriter implements AutoCloseable {
     private int nextLane;
     private long waitedNs;
 
-    public BulkWriter(
-            ElasticsearchClient client,
-            Indexes indexes,
-            ElasticsearchSinkConfig config,
-            Refusals refusals,
-            Contact contact) {
+    /** @param senders makes the sender of a lane, given the receiver of its finished deliveries */
+    BulkWriter(ElasticsearchSinkConfig config, Function<Consumer<Delivery>, BulkSender> senders) {
         limits = config.bulk();
         recordBytesMin = Math.max(1, limits.bufferedBytes() / limits.buffered());
         roomBytes = Math.min(limits.bufferedBytes(), recordBytesMin * limits.buffered());
         room = new Semaphore(roomBytes);
         for (int i = 0; i < limits.inFlight(); i++) {
-            lanes.add(new Lane(
-                    new BulkSender(client, indexes, config, refusals, contact, this::finish),
-                    config.connector() + "-bulk-" + i));
+            lanes.add(new Lane(senders.apply(this::finish), config.connector() + "-bulk-" + i));
         }
         lanes.forEach(lane -> lane.thread.start());
     }

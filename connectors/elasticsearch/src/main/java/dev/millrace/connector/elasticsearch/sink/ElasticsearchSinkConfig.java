@@ -57,7 +57,7 @@ public final class ElasticsearchSinkConfig {
     }
 
     private ChangeMaker.Rules documents() {
-        String stream = choice(SinkSettings.DATA_STREAM_TYPE);
+        String stream = settings.getString(SinkSettings.DATA_STREAM_TYPE).toUpperCase(Locale.ROOT);
         boolean namesDataStream = !stream.equals("NONE");
         boolean toDataStream = namesDataStream || external.areDataStreams();
         if (namesDataStream && !external.byTopic().isEmpty()) {
@@ -65,7 +65,7 @@ public final class ElasticsearchSinkConfig {
                     SinkSettings.DATA_STREAM_TYPE,
                     "set either {topic.to.external.resource.mapping} or a data stream's type");
         }
-        boolean upserts = choice(SinkSettings.WRITE_METHOD).equals("UPSERT");
+        boolean upserts = settings.getString(SinkSettings.WRITE_METHOD).equalsIgnoreCase("upsert");
         if (upserts && toDataStream) {
             throw new SettingException(
                     SinkSettings.WRITE_METHOD, "a data stream accepts new documents only: set insert");
@@ -81,7 +81,7 @@ public final class ElasticsearchSinkConfig {
                 settings.getBoolean(SinkSettings.KEY_REQUIRED),
                 settings.getBoolean(SinkSettings.GENERATED_IDS),
                 upserts,
-                NullValues.valueOf(choice(SinkSettings.NULL_VALUES)),
+                SettingValues.choice(settings, SinkSettings.NULL_VALUES, NullValues.class),
                 toDataStream,
                 text(SinkSettings.DATA_STREAM_TIMESTAMP),
                 versionHeader);
@@ -90,19 +90,22 @@ public final class ElasticsearchSinkConfig {
     /** @param streamType null for an index or an external resource */
     private IndexName indexName(@Nullable String streamType) {
         if (!external.byTopic().isEmpty()) {
-            return IndexName.ofTopics(external.byTopic());
+            return new IndexName("", external.byTopic());
         }
         return streamType == null
-                ? indexName(SinkSettings.INDEX, settings.getString(SinkSettings.INDEX))
-                        .except(ExternalResources.byTopic(settings, SinkSettings.INDEX_MAPPING))
+                ? indexName(
+                        SinkSettings.INDEX,
+                        settings.getString(SinkSettings.INDEX),
+                        ExternalResources.byTopic(settings, SinkSettings.INDEX_MAPPING))
                 : indexName(
                         SinkSettings.DATA_STREAM_DATASET,
                         streamType + "-" + settings.getString(SinkSettings.DATA_STREAM_DATASET) + "-"
-                                + settings.getString(SinkSettings.DATA_STREAM_NAMESPACE));
+                                + settings.getString(SinkSettings.DATA_STREAM_NAMESPACE),
+                        Map.of());
     }
 
-    private static IndexName indexName(String setting, String format) {
-        return SettingValues.read(setting, () -> new IndexName(format));
+    private static IndexName indexName(String setting, String format, Map<String, String> byTopic) {
+        return SettingValues.read(setting, () -> new IndexName(format, byTopic));
     }
 
     String connector() {
@@ -140,18 +143,20 @@ public final class ElasticsearchSinkConfig {
     }
 
     public Malformed malformed() {
-        return Malformed.valueOf(choice(SinkSettings.MALFORMED));
+        return SettingValues.choice(settings, SinkSettings.MALFORMED, Malformed.class);
     }
 
     /** Returns the reaction to a record that lacks its value, id, version or index. */
     public Malformed invalid() {
-        return text(SinkSettings.INVALID) == null ? malformed() : Malformed.valueOf(choice(SinkSettings.INVALID));
+        return text(SinkSettings.INVALID) == null
+                ? malformed()
+                : SettingValues.choice(settings, SinkSettings.INVALID, Malformed.class);
     }
 
     DocumentJson.Forms forms() {
         return new DocumentJson.Forms(
                 settings.getBoolean(SinkSettings.COMPACT_MAPS),
-                choice(SinkSettings.LOGICAL_TYPES).equals("ENCODED"));
+                settings.getString(SinkSettings.LOGICAL_TYPES).equalsIgnoreCase("encoded"));
     }
 
     public Bulk bulk() {
@@ -166,10 +171,6 @@ public final class ElasticsearchSinkConfig {
     }
 
     private @Nullable String text(String name) {
-        return ConnectionConfig.text(settings, name);
-    }
-
-    private String choice(String name) {
-        return settings.getString(name).toUpperCase(Locale.ROOT);
+        return SettingValues.text(settings, name);
     }
 }

@@ -2,7 +2,6 @@ package dev.millrace.connector.elasticsearch.sink;
 
 import co.elastic.clients.elasticsearch._types.ErrorCause;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
-import dev.millrace.connector.elasticsearch.cluster.Statuses;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -27,7 +26,7 @@ public final class Faults {
 
     /** Returns whether an index is blocked or closed, or the cluster is busy or full: states that end without the sink. */
     static boolean passes(int status, String type, String reason) {
-        return Statuses.isTemporary(status)
+        return RefusedException.TEMPORARY_STATUSES.contains(status)
                 || type.equals("cluster_block_exception")
                 || type.equals("index_closed_exception")
                 || (type.equals("validation_exception") && reason.contains("shards open"));

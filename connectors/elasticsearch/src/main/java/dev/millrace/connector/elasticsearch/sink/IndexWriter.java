@@ -1,6 +1,5 @@
 package dev.millrace.connector.elasticsearch.sink;
 
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.document.Change;
 import dev.millrace.connector.elasticsearch.sink.document.ChangeMaker;
@@ -16,7 +15,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
-import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +35,15 @@ public final class IndexWriter implements TableWriter {
 
     /** Starts the senders. The cluster may be unavailable: requests are repeated until it answers. */
     public IndexWriter(ElasticsearchSinkConfig config, SinkTaskContext context, Contact contact) {
-        RestClient client = Cluster.restClient(config.connection());
         Warnings warnings = new Warnings();
-        rest = new Rest(client);
+        rest = new Rest(config.connection());
         maker = new ChangeMaker(config.documentRules());
         malformed = new Refusals(context.errantRecordReporter(), config.malformed());
         invalid = new Refusals(context.errantRecordReporter(), config.invalid());
-        writer = new BulkWriter(Cluster.typed(client), new Indexes(rest, config, warnings), config, malformed, contact);
+        var requests = new BulkRequests(rest, config);
+        var indexes = new Indexes(rest, config, warnings);
+        writer = new BulkWriter(
+                config, finished -> new BulkSender(requests, indexes, config, malformed, contact, finished));
         offsets = new DeliveredOffsets(config, malformed, warnings);
     }
 

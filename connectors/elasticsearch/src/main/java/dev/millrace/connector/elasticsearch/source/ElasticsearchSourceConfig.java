@@ -8,10 +8,10 @@ import dev.millrace.connector.elasticsearch.cluster.ConnectionConfig;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.connector.elasticsearch.task.HeapShare;
 import dev.millrace.connector.support.SettingException;
+import dev.millrace.connector.support.SettingValues;
 import dev.millrace.rows.connect.Mirror;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -50,7 +50,7 @@ public final class ElasticsearchSourceConfig {
         if (indexes().isEmpty()) {
             throw new SettingException(SourceSettings.INDEXES, "name at least one index, or a pattern such as logs-*");
         }
-        query = query(ConnectionConfig.text(settings, SourceSettings.QUERY));
+        query = query(SettingValues.text(settings, SourceSettings.QUERY));
         isMirror = Mirror.isEnabled(properties);
         if (isMirror && field() != null) {
             throw new SettingException(SourceSettings.FIELD, "a mirror reads all documents: remove the setting");
@@ -119,7 +119,7 @@ public final class ElasticsearchSourceConfig {
 
     /** Returns null if documents are read in the order of their changes. */
     public @Nullable String field() {
-        return ConnectionConfig.text(settings, SourceSettings.FIELD);
+        return SettingValues.text(settings, SourceSettings.FIELD);
     }
 
     /** Returns null for all documents. */
@@ -157,6 +157,6 @@ public final class ElasticsearchSourceConfig {
     }
 
     Metadata metadata() {
-        return Metadata.valueOf(settings.getString(SourceSettings.METADATA).toUpperCase(Locale.ROOT));
+        return SettingValues.choice(settings, SourceSettings.METADATA, Metadata.class);
     }
 }

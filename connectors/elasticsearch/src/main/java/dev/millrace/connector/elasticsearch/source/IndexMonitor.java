@@ -1,5 +1,6 @@
 package dev.millrace.connector.elasticsearch.source;
 
+import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.source.reading.Shard;
 import dev.millrace.rows.contract.Contact;
 import java.io.IOException;
@@ -17,6 +18,7 @@ public final class IndexMonitor implements AutoCloseable {
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_MS = 2_000;
 
+    private final Rest rest;
     private final IndexLookup lookup;
     private final long intervalMs;
     private final Runnable onChange;
@@ -26,17 +28,15 @@ public final class IndexMonitor implements AutoCloseable {
 
     private volatile @Nullable List<Shard> shards;
 
-    /** @param onChange called when there are other shards than before */
-    public IndexMonitor(String name, IndexLookup lookup, long intervalMs, Contact contact, Runnable onChange) {
+    /** Starts the thread, which calls {@code onChange} when there are other shards than before. */
+    public IndexMonitor(ElasticsearchSourceConfig config, Contact contact, Runnable onChange) {
         this.contact = contact;
-        this.lookup = lookup;
-        this.intervalMs = intervalMs;
+        this.rest = new Rest(config.connection());
+        this.lookup = new IndexLookup(rest, config.indexes());
+        this.intervalMs = config.indexPollIntervalMs();
         this.onChange = onChange;
-        thread = new Thread(this::run, name);
+        thread = new Thread(this::run, config.connector() + "-indexes");
         thread.setDaemon(true);
-    }
-
-    public void start() {
         thread.start();
     }
 
@@ -96,5 +96,6 @@ public final class IndexMonitor implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        rest.closeOrWarn();
     }
 }

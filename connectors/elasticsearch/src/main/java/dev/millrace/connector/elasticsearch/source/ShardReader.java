@@ -29,11 +29,6 @@ public final class ShardReader {
     /** The number of pages after which other shards have their turn. */
     private static final int PAGES_MAX = 50;
 
-    /** Receives pages, and waits while there is no room for them. */
-    interface Pages {
-        void accept(Page page) throws InterruptedException;
-    }
-
     private final Shard shard;
     private final ElasticsearchSourceConfig config;
     private final ShardClient client;
@@ -109,9 +104,10 @@ public final class ShardReader {
      * Takes the step that is due: begins a round, or reads its pages.
      *
      * @param clock the time in milliseconds
+     * @param pages waits while it has no room
      * @throws ConnectException in one line, when the task has to fail
      */
-    void read(LongSupplier clock, Pages pages) throws IOException, InterruptedException {
+    void read(LongSupplier clock, Consumer<Page> pages) throws IOException {
         if (describesEmpty && client.isSourceEmpty(config.query())) {
             records.mapping(client.mapping());
             List<SourceRecord> description = records.ofEmptyIndex().stream().toList();
@@ -194,7 +190,7 @@ public final class ShardReader {
     }
 
     /** Returns whether the round is finished. */
-    private boolean readPages(Searches all, Position planned, Pages pages) throws IOException, InterruptedException {
+    private boolean readPages(Searches all, Position planned, Consumer<Page> pages) throws IOException {
         String pit = client.openPointInTime();
         try {
             // A document that has changed since lies behind the planned end, and a mirror would take it for deleted.

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -57,7 +56,7 @@ public final class ShardScheduler implements ReadAhead.Reader {
         }
     }
 
-    private void read(ShardReader reader) throws InterruptedException {
+    private void read(ShardReader reader) {
         contact.onRequest(this);
         try {
             reader.read(System::currentTimeMillis, page -> {
@@ -116,7 +115,7 @@ public final class ShardScheduler implements ReadAhead.Reader {
                     .of("index {}: given up after {} retries ({max.retries}): {}", index, retries.max(), error)
                     .toException(error);
         }
-        long pauseMs = retries.pauseMs(count, ThreadLocalRandom.current().nextDouble());
+        long pauseMs = retries.pauseMs(count);
         contact.onRetry(reader, "index " + index + " can't be read: " + error);
         LOG.info(
                 "Reading again: index={} shard={} failures={} pauseMs={} error={}",

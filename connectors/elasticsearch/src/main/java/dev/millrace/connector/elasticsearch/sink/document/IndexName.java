@@ -30,14 +30,20 @@ public final class IndexName {
     }
 
     private final List<Part> parts = new ArrayList<>();
+    private final Map<String, String> byTopic;
     private final boolean hasFields;
 
-    private IndexName(boolean hasFields) {
-        this.hasFields = hasFields;
+    public IndexName(String format) {
+        this(format, Map.of());
     }
 
-    /** @throws IllegalArgumentException for an unknown placeholder or a wrong pattern */
-    public IndexName(String format) {
+    /**
+     * @param format empty if each topic must have its name in the map
+     * @param byTopic the names that replace the format for single topics
+     * @throws IllegalArgumentException for an unknown placeholder or a wrong pattern
+     */
+    public IndexName(String format, Map<String, String> byTopic) {
+        this.byTopic = byTopic;
         hasFields = format.contains("${field:");
         Matcher placeholder = PLACEHOLDER.matcher(format);
         int start = 0;
@@ -47,36 +53,6 @@ public final class IndexName {
             start = placeholder.end();
         }
         addText(format.substring(start));
-    }
-
-    /**
-     * Returns names that belong to topics.
-     *
-     * @param names the name for each topic
-     */
-    public static IndexName ofTopics(Map<String, String> names) {
-        IndexName name = new IndexName(false);
-        name.parts.add(record -> {
-            String found = names.get(record.topic());
-            if (found == null) {
-                throw BadRowException.of("topic {} is missing in {topic.to.external.resource.mapping}", record.topic());
-            }
-            return found;
-        });
-        return name;
-    }
-
-    /** Returns names by this format, except for the topics that have one here. */
-    public IndexName except(Map<String, String> names) {
-        if (names.isEmpty()) {
-            return this;
-        }
-        IndexName name = new IndexName(hasFields);
-        name.parts.add(record -> {
-            String found = names.get(record.topic());
-            return found == null ? of(record) : found;
-        });
-        return name;
     }
 
     private void addText(String text) {
@@ -111,6 +87,13 @@ public final class IndexName {
 
     /** Returns the name for a record, in lower case as Elasticsearch requires it. */
     public String of(SinkRecord record) throws BadRowException {
+        String mapped = byTopic.isEmpty() ? null : byTopic.get(record.topic());
+        if (mapped != null) {
+            return mapped.toLowerCase(Locale.ROOT);
+        }
+        if (parts.isEmpty()) {
+            throw BadRowException.of("topic {} is missing in {topic.to.external.resource.mapping}", record.topic());
+        }
         StringBuilder name = new StringBuilder();
         for (Part part : parts) {
             name.append(part.of(record));

@@ -7,13 +7,11 @@ import dev.millrace.rows.connect.Fields;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.ValueText;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -55,14 +53,7 @@ final class KeyText {
         if (!id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= ID_BYTES_MAX && !id.startsWith(DIGEST)) {
             return id;
         }
-        try {
-            byte[] json = of(key.schema(), key).getBytes(StandardCharsets.UTF_8);
-            return DIGEST
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(json));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JDK has SHA-256", e);
-        }
+        return DIGEST + DigestUtils.sha256Hex(of(key.schema(), key));
     }
 
     private static String text(@Nullable Schema schema, Object key) throws ValueException {

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a repair into changes of documents. Rows without an id are found by reading their index, once for each batch. */
@@ -40,14 +39,14 @@ final class IndexRepair implements TargetRepair {
     private final Map<String, RowHashes> sought = new HashMap<>();
     private long soughtCount;
 
-    IndexRepair(IndexTarget target, RestClient client, ElasticsearchSinkConfig config) {
+    IndexRepair(IndexTarget target, Rest rest, ElasticsearchSinkConfig config) {
         ChangeMaker.Rules rules = config.documentRules();
         this.target = target;
-        this.rest = new Rest(client);
+        this.rest = rest;
         this.maker = new ChangeMaker(rules);
         this.indexes = new Indexes(rest, config, repeatedWarning -> {});
         this.firstVersion = rules.versionsAreOffsets() ? 0L : null;
-        this.requests = new RepairRequests(client, config, firstVersion != null);
+        this.requests = new RepairRequests(rest, config);
     }
 
     @Override

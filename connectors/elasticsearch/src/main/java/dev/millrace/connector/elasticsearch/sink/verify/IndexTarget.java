@@ -1,6 +1,5 @@
 package dev.millrace.connector.elasticsearch.sink.verify;
 
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.cluster.RefusedException;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.ElasticsearchSinkConfig;
@@ -19,18 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.sink.SinkRecord;
-import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /** The indexes and data streams of a sink. A document is a row, and each field of its {@code _source} a column. */
 public final class IndexTarget implements SinkTarget {
     private final ElasticsearchSinkConfig config;
-    private final RestClient client;
     private final Rest rest;
     private final ChangeMaker maker;
     private final Indexes indexes;
@@ -38,8 +34,7 @@ public final class IndexTarget implements SinkTarget {
 
     public IndexTarget(ElasticsearchSinkConfig config) {
         this.config = config;
-        this.client = Cluster.restClient(config.connection());
-        this.rest = new Rest(client);
+        this.rest = new Rest(config.connection());
         this.maker = new ChangeMaker(config.documentRules());
         this.indexes = new Indexes(rest, config, repeatedWarning -> {});
     }
@@ -48,13 +43,6 @@ public final class IndexTarget implements SinkTarget {
     @Override
     public String address() {
         return "elasticsearch";
-    }
-
-    private String nodes() {
-        return client.getNodes().stream()
-                .map(node -> node.getHost().toURI())
-                .sorted()
-                .collect(Collectors.joining(","));
     }
 
     @Override
@@ -116,7 +104,7 @@ public final class IndexTarget implements SinkTarget {
     ConnectException failure(String action, Exception cause) {
         boolean lacksRights = cause instanceof RefusedException refusal && refusal.isForMissingRights();
         return new ConnectException(
-                "can't " + action + " at " + nodes() + ": "
+                "can't " + action + " at " + rest.nodes() + ": "
                         + String.valueOf(cause.getMessage()).replaceAll("\\s+", " ")
                         + (lacksRights ? "; grant the user the rights read and manage" : ""),
                 cause);
@@ -133,7 +121,7 @@ public final class IndexTarget implements SinkTarget {
 
     @Override
     public TargetRepair repair() {
-        return new IndexRepair(this, client, config);
+        return new IndexRepair(this, rest, config);
     }
 
     @Override

@@ -1,10 +1,7 @@
 package dev.millrace.connector.elasticsearch.sink.verify;
 
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.ErrorCause;
-import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
 import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
-import dev.millrace.connector.elasticsearch.cluster.Cluster;
 import dev.millrace.connector.elasticsearch.cluster.Rest;
 import dev.millrace.connector.elasticsearch.sink.BulkOutcomes;
 import dev.millrace.connector.elasticsearch.sink.BulkRequests;
@@ -16,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.elasticsearch.client.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,21 +35,19 @@ final class RepairRequests {
 
     private record Conflict(Write write, String index, long storedVersion) {}
 
-    private final ElasticsearchClient client;
+    private final BulkRequests requests;
     private final Rest rest;
     private final long bytesMax;
-    private final boolean requiresAlias;
     private final boolean versionsAreOffsets;
     private final List<Write> batch = new ArrayList<>();
     private final Set<String> reported = new LinkedHashSet<>();
     private long bytes;
 
-    RepairRequests(RestClient client, ElasticsearchSinkConfig config, boolean versionsAreOffsets) {
-        this.client = Cluster.typed(client);
-        this.rest = new Rest(client);
+    RepairRequests(Rest rest, ElasticsearchSinkConfig config) {
+        this.requests = new BulkRequests(rest, config);
+        this.rest = rest;
         this.bytesMax = config.bulk().bytes();
-        this.requiresAlias = config.requiresAlias();
-        this.versionsAreOffsets = versionsAreOffsets;
+        this.versionsAreOffsets = config.documentRules().versionsAreOffsets();
     }
 
     void add(Change change, byte[] document) throws IOException {
@@ -89,12 +83,7 @@ final class RepairRequests {
         if (writes.isEmpty()) {
             return List.of();
         }
-        List<BulkOperation> operations = writes.stream()
-                .map(write -> BulkRequests.operation(write.change(), write.document()))
-                .toList();
-        List<BulkResponseItem> items = client.bulk(request ->
-                        request.requireAlias(requiresAlias ? true : null).operations(operations))
-                .items();
+        List<BulkResponseItem> items = requests.send(writes, Write::change, Write::document);
         List<Conflict> conflicts = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             BulkResponseItem item = items.get(i);
