@@ -73,12 +73,13 @@ final class FileTableWriter implements TableWriter {
         Map<TopicPartition, Long> stored = new HashMap<>();
         Set<TopicPartition> withoutManifest = new HashSet<>();
         for (TopicPartition partition : assigned) {
+            String topicId = topicIds.get(partition.topic());
             PartitionOutput files = parts.format().config().isTable(partition.topic())
-                    ? new TableFile(parts, partition)
-                    : new PartitionFiles(parts, partition);
+                    ? new TableFile(parts, partition, topicId)
+                    : new PartitionFiles(parts, partition, topicId);
             long readFrom;
             try {
-                readFrom = files.open(topicIds.get(partition.topic()));
+                readFrom = files.open();
             } catch (IOException e) {
                 throw report(e);
             }

@@ -20,7 +20,7 @@ public final class FileVersion implements Closeable {
         isReplaceable = isTable || config.replacesFiles();
         manifests = new ManifestFile(config, partition);
         last = manifests.claimForRepair();
-        file = new StreamedFile(manifests.stage(name), layout, config.compression());
+        file = new OutputFile(manifests.stage(name), layout, config.compression());
     }
 
     public void write(byte[] row) throws IOException {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -22,22 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Writes a row for each record of a topic partition. All of its open files are finished together, so that one offset tells which
  * records are in finished files.
  */
-final class PartitionFiles implements PartitionOutput {
+final class PartitionFiles extends PartitionOutput {
 
     /** The memory of a group's entry without its columns. */
     private static final int GROUP_BYTES = 1 << 10;
     /** Records without a row that may be read again after a restart, before their offset is stored. */
     private static final long READ_AGAIN_MAX = 100_000;
 
-    private final SinkConfig config;
-    private final TopicPartition partition;
-    private final String owner;
-    private final ManifestFile manifests;
-    private final RefusedRecords refused;
-    private final LongSupplier clockMs;
-    private final RollLimits limits;
-
-    private final SinkFormat format;
     private final boolean nameDependsOnRecord;
     private final UnfinishedFiles open;
 
@@ -47,27 +37,12 @@ final class PartitionFiles implements PartitionOutput {
     /** The size of all rows so far. */
     private long rowBytes;
 
-    /** The last time at which {@link #finishDue} found new records, and the offset after them. */
-    private long activeMs;
-
-    private long activeNext;
-
-    private Manifest manifest = Manifest.EMPTY;
-    private @Nullable String topicId;
-    private boolean isClaimed;
     private boolean lackedManifest;
     private boolean hasReachedManifest;
     private long readFrom = -1;
     private boolean isFinishing;
 
-    /** The offset after the last record that was taken. */
-    private long next;
-
     private @Nullable Long lastTimestamp;
-    /** The offset of the first record in the open files, and the time of its arrival. */
-    private long firstOpen;
-
-    private long openedMs;
 
     private long openRecords;
     private boolean hasWarnedOfColumns;
@@ -75,27 +50,19 @@ final class PartitionFiles implements PartitionOutput {
     private @Nullable String lastTopic;
     private String lastGroup = "";
 
-    PartitionFiles(TaskParts task, TopicPartition partition) {
-        this.format = task.format();
-        this.config = format.config();
+    PartitionFiles(TaskParts task, TopicPartition partition, @Nullable String topicId) {
+        super(task, partition, topicId);
         this.nameDependsOnRecord = config.fileName().dependsOnRecord();
-        this.partition = partition;
-        this.owner = task.owner();
-        this.refused = task.refused();
-        this.clockMs = task.clockMs();
-        this.limits = config.rollLimits();
-        this.manifests = new ManifestFile(config, partition);
         this.open = new UnfinishedFiles(config, manifests, task.memory());
     }
 
     /** Continues after the finished files. Without the manifest, reading begins at the committed offset, which is no later. */
     @Override
-    public long open(@Nullable String id) throws IOException {
-        topicId = id;
+    long open() throws IOException {
         manifests.unlessTransient(() -> {
             Manifest stored = manifests.read();
             lackedManifest = stored.equals(Manifest.EMPTY);
-            manifest = stored.isOfOtherTopic(id) ? Manifest.EMPTY : stored;
+            manifest = stored.isOfOtherTopic(topicId) ? Manifest.EMPTY : stored;
             next = manifest.next();
             readFrom = stored.isPurged() ? 0 : -1; // An interrupted purge leaves the committed offset.
             claim();
@@ -111,7 +78,7 @@ final class PartitionFiles implements PartitionOutput {
 
     private void claim() throws IOException {
         if (!isClaimed) {
-            manifest = manifests.claim(owner, topicId, config.replacesFiles());
+            manifest = manifests.claim(task.owner(), topicId, config.replacesFiles());
             next = manifest.next();
             lastTimestamp = manifest.timestamp();
             isClaimed = true;
@@ -119,7 +86,7 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     @Override
-    public long add(SinkRecord record) throws IOException {
+    long add(SinkRecord record) throws IOException {
         claim();
         if (isFinishing) {
             finish();
@@ -136,7 +103,7 @@ final class PartitionFiles implements PartitionOutput {
         try {
             file = write(record);
         } catch (BadRowException e) {
-            refused.refuse(record, e);
+            task.refused().refuse(record, e);
         }
         next = record.originalKafkaOffset() + 1;
         lastTimestamp = record.timestamp();
@@ -229,8 +196,7 @@ final class PartitionFiles implements PartitionOutput {
             finish();
         }
         if (open.isEmpty()) {
-            firstOpen = record.originalKafkaOffset();
-            openedMs = clockMs.getAsLong();
+            onFirstOpen(record);
             openRecords = 0;
         }
         return open.create(group, record, layout, manifest);
@@ -249,49 +215,39 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     @Override
-    public long finishDue() throws IOException {
-        if (open.isEmpty()) {
-            return Long.MAX_VALUE;
+    long finishDue() throws IOException {
+        if (isFinishing) {
+            finishOpen();
         }
-        long nowMs = clockMs.getAsLong();
-        if (next != activeNext) {
-            activeNext = next;
-            activeMs = nowMs;
-        }
-        long remainingMs = limits.remainingMs(openedMs, activeMs, nowMs);
-        if (!isFinishing && remainingMs > 0) {
-            return remainingMs;
-        }
-        finish();
-        return Long.MAX_VALUE;
+        return super.finishDue();
     }
 
     /** Estimates the memory of the open files without their buffers, and of the known columns. */
     @Override
-    public long heldBytes() {
+    long heldBytes() {
         return open.heldBytes() + (long) encoders.size() * GROUP_BYTES + columnBytes;
     }
 
     @Override
-    public void releaseBuffers() throws IOException {
+    void releaseBuffers() throws IOException {
         open.releaseBuffers();
     }
 
     @Override
-    public long spooledBytes() {
+    long spooledBytes() {
         return open.spooledBytes();
     }
 
     /** Finishes the open files, and forgets their columns. */
     @Override
-    public void releaseAll() throws IOException {
+    void releaseAll() throws IOException {
         finishOpen();
         encoders.clear();
         columnBytes = 0;
     }
 
     @Override
-    public void finishOpen() throws IOException {
+    void finishOpen() throws IOException {
         if (!open.isEmpty()) {
             finish();
         }
@@ -308,12 +264,12 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     @Override
-    public long committable(long delivered) {
-        return open.isEmpty() ? delivered : firstOpen;
+    boolean hasOpenRecords() {
+        return !open.isEmpty();
     }
 
     @Override
-    public void passRecordsWithoutRow(long delivered) throws IOException {
+    void passRecordsWithoutRow(long delivered) throws IOException {
         boolean isFarBehind = delivered - manifest.next() > READ_AGAIN_MAX;
         if (isClaimed && open.isEmpty() && (next > manifest.next() || isFarBehind)) {
             lastTimestamp = delivered > next ? null : lastTimestamp;
@@ -325,7 +281,7 @@ final class PartitionFiles implements PartitionOutput {
     }
 
     @Override
-    public void close() {
+    void close() {
         try {
             finishOpen();
         } catch (IOException | ConnectException e) {

@@ -7,15 +7,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the rows of many files in one local file, which the system deletes also after a crash. Any thread may read. */
 final class Spool {
 
     private static final int CHUNK_ENTRY_BYTES = 32;
+    private static final int CHUNK_BYTES = 256 << 10;
 
-    record Chunk(long position, int length) {}
+    private record Chunk(long position, int length) {}
 
     private final Path folder;
     private @Nullable FileChannel file;
@@ -36,7 +39,7 @@ final class Spool {
     }
 
     /** Adds all bytes or none. */
-    Chunk append(ByteBuffer bytes) throws IOException {
+    private Chunk append(ByteBuffer bytes) throws IOException {
         if (file == null) {
             file = newScratchFile(folder);
         }
@@ -51,7 +54,7 @@ final class Spool {
         return chunk;
     }
 
-    ByteBuffer read(Chunk chunk) throws IOException {
+    private ByteBuffer read(Chunk chunk) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(chunk.length());
         while (bytes.hasRemaining()) {
             if (Objects.requireNonNull(file).read(bytes, chunk.position() + bytes.position()) < 0) {
@@ -75,6 +78,49 @@ final class Spool {
             file = null;
             size = 0;
             chunks = 0;
+        }
+    }
+
+    /** The rows of one file. Each follows its length. */
+    final class Rows {
+
+        private final FileBuffer buffer = new FileBuffer();
+        private final Queue<Chunk> stored = new ArrayDeque<>();
+        private long bytes;
+
+        /** The position in the first chunk up to which the rows are drained. */
+        private int drained;
+
+        /** Adds a row, unless it throws. */
+        void add(byte[] row) throws IOException {
+            if (buffer.size() >= CHUNK_BYTES) {
+                releaseBuffer();
+            }
+            buffer.write(ByteBuffer.allocate(Integer.BYTES).putInt(row.length).array());
+            buffer.write(row);
+            bytes += row.length;
+        }
+
+        long bytes() {
+            return bytes;
+        }
+
+        void releaseBuffer() throws IOException {
+            buffer.releaseTo(rows -> stored.add(append(rows)));
+        }
+
+        /** Passes all rows on. After a failure, another call continues at the same row. */
+        void drainTo(FileLayout.RowWriter target) throws IOException {
+            releaseBuffer();
+            for (; !stored.isEmpty(); stored.remove()) {
+                ByteBuffer rows = read(stored.element());
+                for (rows.position(drained); rows.hasRemaining(); drained = rows.position()) {
+                    byte[] row = new byte[rows.getInt()];
+                    rows.get(row);
+                    target.write(row);
+                }
+                drained = 0;
+            }
         }
     }
 }

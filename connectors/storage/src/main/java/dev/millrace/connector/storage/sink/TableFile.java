@@ -12,7 +12,6 @@ import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -22,18 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Keeps one file with the last row of each key in a topic partition. Each start reads the partition from its beginning, and
  * each new version of the file replaces the one before in one step.
  */
-final class TableFile implements PartitionOutput {
+final class TableFile extends PartitionOutput {
 
     static final long NONE = -1;
     private static final byte[] NO_TEXT = {};
 
-    private final SinkConfig config;
-    private final TopicPartition partition;
-    private final String owner;
-    private final RefusedRecords refused;
-    private final SinkFormat format;
-    private final LongSupplier clockMs;
-    private final ManifestFile manifests;
     private RowEncoder encoder;
     private LastRows rows;
     private @Nullable RepeatedKey repeated;
@@ -54,54 +46,33 @@ final class TableFile implements PartitionOutput {
     /** The first row decides it. */
     private @Nullable String target;
 
-    private Manifest manifest = Manifest.EMPTY;
     /** The manifest of a complete file that may lack its final name. */
     private @Nullable Manifest finishing;
 
-    private @Nullable String topicId;
-    private boolean isClaimed;
-
-    /** The offset after the last record that was taken. */
-    private long next;
-
     private long lastTimestamp;
-    /** The offset of the first record that the file lacks, and the time of its arrival. */
-    private long firstOpen = NONE;
+    private boolean hasOpenRecords;
 
-    private long openedMs;
-    /** The last time at which {@link #finishDue} found new records, and the offset after them. */
-    private long activeMs;
-
-    private long activeNext;
-
-    TableFile(TaskParts task, TopicPartition partition) {
-        this.config = task.format().config();
-        this.partition = partition;
-        this.owner = task.owner();
-        this.refused = task.refused();
-        this.format = task.format();
+    TableFile(TaskParts task, TopicPartition partition, @Nullable String topicId) {
+        super(task, partition, topicId);
         this.encoder = format.newEncoder(true);
-        this.clockMs = task.clockMs();
-        this.manifests = new ManifestFile(config, partition);
         this.rows = new LastRows(config.output().scratchFolder());
     }
 
     @Override
-    public long open(@Nullable String id) throws IOException {
-        topicId = id;
+    long open() throws IOException {
         manifests.unlessTransient(this::claim);
         return 0;
     }
 
     private void claim() throws IOException {
         if (!isClaimed) {
-            manifest = manifests.claim(owner, topicId, true);
+            manifest = manifests.claim(task.owner(), topicId, true);
             isClaimed = true;
         }
     }
 
     @Override
-    public void preview(SinkRecord record) throws IOException {
+    void preview(SinkRecord record) throws IOException {
         claim();
         if (encoder.widenFor(record)) {
             beginAgain();
@@ -144,19 +115,19 @@ final class TableFile implements PartitionOutput {
         rows = new LastRows(config.output().scratchFolder());
         reached = Math.max(reached, next);
         next = 0;
-        firstOpen = NONE;
+        hasOpenRecords = false;
         needsRewind = true;
     }
 
     @Override
-    public boolean takeRewind() {
+    boolean takeRewind() {
         boolean needed = needsRewind;
         needsRewind = false;
         return needed;
     }
 
     @Override
-    public long add(SinkRecord record) throws IOException {
+    long add(SinkRecord record) throws IOException {
         if (hasPreviewed && repeated != null) {
             chooseColumns(repeated);
             hasPreviewed = false;
@@ -177,12 +148,12 @@ final class TableFile implements PartitionOutput {
             }
         } catch (BadRowException e) {
             if (offset >= Math.max(reached, manifest.next())) { // The others are set aside already.
-                refused.refuse(record, e);
+                task.refused().refuse(record, e);
             }
         }
-        if (firstOpen == NONE) {
-            firstOpen = offset;
-            openedMs = clockMs.getAsLong();
+        if (!hasOpenRecords) {
+            onFirstOpen(record);
+            hasOpenRecords = true;
         }
         next = offset + 1;
         lastTimestamp = Objects.requireNonNullElse(record.timestamp(), NONE);
@@ -200,46 +171,28 @@ final class TableFile implements PartitionOutput {
                 encoder.layout().width());
     }
 
-    /** Returns whether the file has later records than this task has read. */
-    private boolean isCatchingUp() {
-        return next < manifest.next();
-    }
-
     @Override
-    public long finishDue() throws IOException {
-        if (firstOpen == NONE) {
-            return Long.MAX_VALUE;
-        }
-        long nowMs = clockMs.getAsLong();
-        if (next != activeNext) {
-            activeNext = next;
-            activeMs = nowMs;
-            openedMs = isCatchingUp() ? nowMs : openedMs;
-        }
-        long remainingMs = config.rollLimits().remainingMs(openedMs, activeMs, nowMs);
-        if (remainingMs > 0) {
-            return remainingMs;
-        }
-        finishOpen();
-        return Long.MAX_VALUE;
-    }
-
-    @Override
-    public void finishOpen() throws IOException {
+    void finishOpen() throws IOException {
         if (finishing != null) {
             publish(finishing);
         }
-        if (firstOpen != NONE && target != null) {
+        if (hasOpenRecords && target != null) {
             Long timestamp = isOfEarlierRelease() ? null : lastTimestamp;
             publish(new Manifest(
-                    owner, topicId, next, timestamp, List.of(write(target)), List.of(target), Manifest.EMPTY.names()));
+                    task.owner(),
+                    topicId,
+                    next,
+                    timestamp,
+                    List.of(write(target)),
+                    List.of(target),
+                    Manifest.EMPTY.names()));
         }
-        firstOpen = NONE;
+        hasOpenRecords = false;
     }
 
     private Manifest.Move write(String name) throws IOException {
         manifests.requireOwn(name, manifest);
-        OutputFile file = new StreamedFile(manifests.stage(name), encoder.layout(), config.compression());
+        OutputFile file = new OutputFile(manifests.stage(name), encoder.layout(), config.compression());
         try {
             rows.forEach(last -> file.write(file.layout().padded(last.text, last.cells)));
             return file.complete();
@@ -258,22 +211,22 @@ final class TableFile implements PartitionOutput {
     }
 
     @Override
-    public long committable(long delivered) {
-        return firstOpen == NONE ? delivered : firstOpen;
+    boolean hasOpenRecords() {
+        return hasOpenRecords;
     }
 
     @Override
-    public long heldBytes() {
+    long heldBytes() {
         return rows.heldBytes();
     }
 
     @Override
-    public void releaseAll() throws IOException {
+    void releaseAll() throws IOException {
         rows.spill();
     }
 
     @Override
-    public void close() {
+    void close() {
         try (LastRows ignored = rows) {
             if (!isCatchingUp()) {
                 finishOpen();

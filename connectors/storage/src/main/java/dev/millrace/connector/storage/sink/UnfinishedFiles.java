@@ -61,11 +61,11 @@ final class UnfinishedFiles {
         OutputFile file;
         if (memory.mayStream()) {
             manifests.requireFree(target); // Fails early. The commit checks all files.
-            file = new StreamedFile(manifests.stage(target), layout, config.compression());
+            file = new OutputFile(manifests.stage(target), layout, config.compression());
             memory.onStreamOpened();
             streams++;
         } else {
-            file = new SpooledFile(manifests.stage(target), layout, config.compression(), spool);
+            file = new OutputFile(manifests.stage(target), layout, config.compression(), spool.new Rows());
         }
         files.put(group, file);
         return file;
