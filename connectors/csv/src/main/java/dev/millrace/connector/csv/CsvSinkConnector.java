@@ -1,7 +1,7 @@
 package dev.millrace.connector.csv;
 
-import dev.millrace.connector.csv.sink.CsvSinkConfig;
 import dev.millrace.connector.csv.sink.CsvSinkFormat;
+import dev.millrace.connector.csv.sink.CsvSinkSettings;
 import dev.millrace.connector.csv.sink.CsvSinkTask;
 import dev.millrace.connector.storage.sink.FileSinkConnector;
 import dev.millrace.connector.storage.sink.SinkFormat;
@@ -28,7 +28,7 @@ public final class CsvSinkConnector extends FileSinkConnector {
 
     @Override
     public ConfigDef config() {
-        return CsvSinkConfig.DEFINITION;
+        return CsvSinkSettings.DEFINITION;
     }
 
     @Override

@@ -12,15 +12,11 @@ import dev.millrace.connector.support.SettingValues;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
-public final class CsvSinkConfig {
-
-    public static final ConfigDef DEFINITION = CsvSinkSettings.DEFINITION;
+final class CsvSinkConfig {
 
     private final AbstractConfig settings;
     private final SinkConfig files;
@@ -28,7 +24,7 @@ public final class CsvSinkConfig {
 
     /** @throws org.apache.kafka.common.config.ConfigException naming the setting and the remedy */
     CsvSinkConfig(Map<String, String> properties, FileOpener opener) {
-        settings = new AbstractConfig(DEFINITION, properties, false);
+        settings = new AbstractConfig(CsvSinkSettings.DEFINITION, properties, false);
         files = new SinkConfig(settings, ".csv-sink", new Stores(settings, opener));
         format = format(files.zone());
         if (writesByteOrderMark() && !format.charset().name().startsWith("UTF-")) {
@@ -51,8 +47,8 @@ public final class CsvSinkConfig {
         return new RowFormat(
                 dialect.separator(),
                 (char) dialect.quote(),
-                RowFormat.Quotes.valueOf(choice(CsvSinkSettings.QUOTE_MODE)),
-                choice(CsvSinkSettings.LINE_END).equals("CRLF") ? "\r\n" : "\n",
+                SettingValues.choice(settings, CsvSinkSettings.QUOTE_MODE, RowFormat.Quotes.class),
+                settings.getString(CsvSinkSettings.LINE_END).equalsIgnoreCase("CRLF") ? "\r\n" : "\n",
                 dialect.charset(),
                 nullText,
                 settings.getBoolean(CsvSinkSettings.KEEP_FORMULAS),
@@ -72,10 +68,6 @@ public final class CsvSinkConfig {
         return SettingValues.read(
                 CsvSinkSettings.SEPARATOR,
                 () -> new CsvDialect(separator, quote, CsvDialect.NONE, charset, CsvDialect.NullIndicator.NEITHER));
-    }
-
-    private String choice(String setting) {
-        return settings.getString(setting).toUpperCase(Locale.ROOT);
     }
 
     SinkConfig files() {

@@ -16,7 +16,7 @@ public final class CsvSinkSettings {
     static final String NULL_VALUE = "csv.null.value";
     public static final String KEEP_FORMULAS = "csv.keep.formulas";
 
-    static final ConfigDef DEFINITION = SinkSettings.withCompression(SinkSettings.definition(".csv"))
+    public static final ConfigDef DEFINITION = SinkSettings.withCompression(SinkSettings.definition(".csv"))
             .define(
                     HEADER,
                     ConfigDef.Type.BOOLEAN,

@@ -1,10 +1,6 @@
 package dev.millrace.connector.files.confluent;
 
 import dev.millrace.connector.files.sink.json.JsonLinesSinkFormat;
-import dev.millrace.connector.storage.sink.FileLayout;
-import dev.millrace.connector.storage.sink.RowEncoder;
-import dev.millrace.connector.storage.sink.SinkConfig;
-import dev.millrace.connector.storage.sink.SinkFormat;
 import dev.millrace.connector.storage.sink.row.RecordColumns;
 import dev.millrace.connector.support.BadRowException;
 import java.util.Arrays;
@@ -14,13 +10,12 @@ import org.apache.kafka.connect.json.JsonConverter;
 import org.apache.kafka.connect.sink.SinkRecord;
 
 /** Writes lines with Kafka's JSON converter, as Confluent's sink does: times are numbers, and decimals Base64 by default. */
-final class ConverterLines implements SinkFormat, RowEncoder {
+final class ConverterLines extends JsonLinesSinkFormat {
 
-    private final JsonLinesSinkFormat own;
     private final JsonConverter converter = new JsonConverter();
 
     ConverterLines(Map<String, String> settings, String decimalFormat) {
-        own = new JsonLinesSinkFormat(settings);
+        super(settings);
         converter.configure(
                 Map.of(
                         "schemas.enable",
@@ -33,24 +28,9 @@ final class ConverterLines implements SinkFormat, RowEncoder {
     }
 
     @Override
-    public SinkConfig config() {
-        return own.config();
-    }
-
-    @Override
-    public RowEncoder newEncoder(boolean isTable) {
-        return this;
-    }
-
-    @Override
-    public FileLayout layout() {
-        return own.layout();
-    }
-
-    @Override
     public byte[] encode(SinkRecord record, RecordColumns columns) throws BadRowException {
         if (record.valueSchema() == null) {
-            return own.encode(record, columns); // The converter would refuse a decimal.
+            return super.encode(record, columns); // The converter would refuse a decimal.
         }
         try {
             byte[] json = converter.fromConnectData(record.topic(), record.valueSchema(), record.value());

@@ -113,18 +113,15 @@ public final class FileRecords implements Closeable {
 
     private @Nullable SourceRecord nextRecord() throws IOException {
         if (!file.endIsFinal()) {
-            return nextOfGrowingFile();
+            SourceRecord record = nextUnlessFailed();
+            if (failure != null) {
+                throw failure;
+            }
+            return record;
         }
         while (true) {
             SourceRecord ready = held;
-            SourceRecord following = null;
-            if (failure == null) {
-                try {
-                    following = nextInFile();
-                } catch (ConnectException e) {
-                    failure = e;
-                }
-            }
+            SourceRecord following = nextUnlessFailed();
             held = following;
             if (ready != null) {
                 return following == null && failure == null ? atEnd(ready) : ready;
@@ -185,30 +182,20 @@ public final class FileRecords implements Closeable {
         }
     }
 
-    private @Nullable SourceRecord nextOfGrowingFile() throws IOException {
-        if (failure != null) {
-            throw failure;
-        }
+    /** Returns null at the present end of the file, and from the first {@link #failure} on. */
+    private @Nullable SourceRecord nextUnlessFailed() throws IOException {
         try {
-            return nextInFile();
+            for (RowCursor row = failure == null ? file.next() : null; row != null; row = file.next()) {
+                SourceRecord record = record(row);
+                if (record != null) {
+                    recordBytes += row.recordBytes();
+                    return record;
+                }
+            }
         } catch (ConnectException e) {
             failure = e;
-            throw e;
         }
-    }
-
-    private @Nullable SourceRecord nextInFile() throws IOException {
-        while (true) {
-            RowCursor row = file.next();
-            if (row == null) {
-                return null;
-            }
-            SourceRecord record = record(row);
-            if (record != null) {
-                recordBytes += row.recordBytes();
-                return record;
-            }
-        }
+        return null;
     }
 
     /** Returns null for a row that is left out. */

@@ -35,7 +35,7 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes each record as one line of JSON in UTF-8. Lines name their fields, so another schema needs no new file. */
-public final class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
+public class JsonLinesSinkFormat implements SinkFormat, RowEncoder {
 
     public static final ConfigDef DEFINITION = SinkSettings.withCompression(SinkSettings.definition(".jsonl"));
 
