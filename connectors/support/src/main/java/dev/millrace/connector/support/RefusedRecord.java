@@ -3,6 +3,7 @@ package dev.millrace.connector.support;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.ErrantRecordReporter;
@@ -16,8 +17,16 @@ public record RefusedRecord(SinkRecord record, Object reason) {
         return Problem.of(Code.BAD_ROW, row, ": ", reason);
     }
 
-    /** Returns when the worker has the record, so that its offset may be committed. */
-    public void reportTo(ErrantRecordReporter reporter, @Nullable Exception cause) {
+    /**
+     * Returns when the worker has the record, so that its offset may be committed.
+     *
+     * @param reporter null when the worker takes no failed records
+     * @throws ConnectException with the remedy, if there is no reporter
+     */
+    public void setAside(@Nullable ErrantRecordReporter reporter, Text remedy, @Nullable Exception cause) {
+        if (reporter == null) {
+            throw Code.BAD_ROW.of("{}; {}", problem(), remedy).toException(cause);
+        }
         try {
             reporter.report(record, problem().toException(cause)).get();
         } catch (ExecutionException e) {

@@ -65,17 +65,10 @@ final class BadRecords {
 
     /** Reports a record and waits for the result, so that the offset does not pass it before. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
-        if (reported.contains(record)) {
-            return;
+        if (!reported.contains(record)) {
+            new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
+            reported.add(record);
         }
-        var refused = new RefusedRecord(record, reason);
-        if (reporter == null) {
-            throw Code.BAD_ROW
-                    .of("{}; {}{}", refused.problem(), CORRECT, OR_TOLERATE)
-                    .toException(cause);
-        }
-        refused.reportTo(reporter, cause);
-        reported.add(record);
     }
 
     void endBatch() {

@@ -48,12 +48,7 @@ final class FileTableWriter implements TableWriter {
         var memory = new MemoryLimit(format.writerBytes()
                 + config.compression().writerBytes()
                 + config.output().stagingBytes());
-        parts = new TaskParts(
-                format,
-                UUID.randomUUID().toString(),
-                new RefusedRecords(context.errantRecordReporter()),
-                memory,
-                clockMs);
+        parts = new TaskParts(format, UUID.randomUUID().toString(), context.errantRecordReporter(), memory, clockMs);
         try {
             config.output().create();
         } catch (IOException e) {

@@ -103,7 +103,7 @@ final class PartitionFiles extends PartitionOutput {
         try {
             file = write(record);
         } catch (BadRowException e) {
-            task.refused().refuse(record, e);
+            refuse(record, e);
         }
         next = record.originalKafkaOffset() + 1;
         lastTimestamp = record.timestamp();

@@ -1,6 +1,10 @@
 package dev.millrace.connector.storage.sink;
 
 import dev.millrace.connector.storage.store.Manifest;
+import dev.millrace.connector.support.BadRowException;
+import dev.millrace.connector.support.RefusedRecord;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.io.IOException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -8,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the records of one topic partition. An {@link IOException} leaves a state from which the same call can be repeated. */
 abstract sealed class PartitionOutput permits PartitionFiles, TableFile {
+
+    private static final Text REMEDY = Text.of(
+            Term.TOLERANCE.as("errors.tolerance=all with errors.deadletterqueue.topic.name"),
+            " sets such records aside");
 
     final TaskParts task;
     final SinkFormat format;
@@ -62,6 +70,10 @@ abstract sealed class PartitionOutput permits PartitionFiles, TableFile {
 
     /** Takes a record: writes it, sets it aside, or skips it when it is known. Returns the memory that this has taken. */
     abstract long add(SinkRecord record) throws IOException;
+
+    final void refuse(SinkRecord record, BadRowException reason) {
+        new RefusedRecord(record, reason).setAside(task.reporter(), REMEDY, null);
+    }
 
     /** Returns whether records have been taken that the finished files lack. */
     abstract boolean hasOpenRecords();

@@ -148,7 +148,7 @@ final class TableFile extends PartitionOutput {
             }
         } catch (BadRowException e) {
             if (offset >= Math.max(reached, manifest.next())) { // The others are set aside already.
-                task.refused().refuse(record, e);
+                refuse(record, e);
             }
         }
         if (!hasOpenRecords) {

@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -104,7 +105,7 @@ public abstract class FileSourceTask extends TableSourceTask {
 
     @Override
     public List<SourceEvent> read() throws InterruptedException {
-        SourceConfig typed = started(config);
+        SourceConfig typed = Objects.requireNonNull(config, "the task has not been started");
         if (idle) {
             long waitMs = Math.min(pauseLeftMs, POLL_WAIT_MS_MAX);
             pauseLeftMs -= waitMs;
@@ -116,7 +117,7 @@ public abstract class FileSourceTask extends TableSourceTask {
         List<SourceRecord> batch = new ArrayList<>(typed.batchSize());
         reading.lock();
         try {
-            FileQueue files = started(queue);
+            FileQueue files = Objects.requireNonNull(queue, "the task has not been started");
             if (files.hasFinishedFiles() && (offsetsCommitted.getAndSet(false) || idle)) {
                 files.cleanUp();
             }
@@ -241,12 +242,5 @@ public abstract class FileSourceTask extends TableSourceTask {
                 batchBytes += records.takeRecordBytes();
             }
         }
-    }
-
-    private static <T> T started(@Nullable T part) {
-        if (part == null) {
-            throw new IllegalStateException("the task has not been started");
-        }
-        return part;
     }
 }

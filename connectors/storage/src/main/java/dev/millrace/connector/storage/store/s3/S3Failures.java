@@ -3,6 +3,7 @@ package dev.millrace.connector.storage.store.s3;
 import dev.millrace.connector.storage.store.Location;
 import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
 import java.io.IOException;
@@ -93,10 +94,7 @@ final class S3Failures {
                             subject),
                     null);
         }
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Causes.of(failure).reduce(failure, (outer, inner) -> inner);
         return new UnavailableException(
                 Code.UNREACHABLE.of(
                         "{} can't be reached ({}); check the network and {store.url}",
