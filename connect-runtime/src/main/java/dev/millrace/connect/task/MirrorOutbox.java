@@ -158,7 +158,6 @@ public final class MirrorOutbox implements MirrorOutput {
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             counters.waitAfter(Failures.problem(e));
         }
-        counters.uncommitted(delivery.uncommitted());
     }
 
     private void send(Change change) {

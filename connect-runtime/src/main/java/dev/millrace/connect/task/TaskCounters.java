@@ -30,7 +30,6 @@ public final class TaskCounters {
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong retried = new AtomicLong();
     private final AtomicLong deadLettered = new AtomicLong();
-    private final AtomicLong uncommitted = new AtomicLong();
     private volatile long lag = -1;
     private volatile int undelivered;
     private volatile boolean idle;
@@ -113,10 +112,6 @@ public final class TaskCounters {
 
     void deadLetters(int records) {
         deadLettered.addAndGet(records);
-    }
-
-    void uncommitted(long records) {
-        uncommitted.set(records);
     }
 
     void undelivered(int records) {
@@ -214,11 +209,6 @@ public final class TaskCounters {
 
     public long deadLettered() {
         return deadLettered.get();
-    }
-
-    /** Incoming records whose offset is not committed. */
-    public long uncommitted() {
-        return uncommitted.get();
     }
 
     /** Records that a sink has read and its connector has not accepted yet. */

@@ -118,9 +118,7 @@ public final class WorkerSourceTask implements WorkerTask {
     }
 
     private void updateCounters(boolean nothingCame) {
-        long uncommitted = delivery.uncommitted();
-        settings.counters().uncommitted(uncommitted);
-        settings.counters().idle(nothingCame && uncommitted == 0);
+        settings.counters().idle(nothingCame && delivery.uncommitted() == 0);
     }
 
     private @Nullable List<SourceRecord> poll() {

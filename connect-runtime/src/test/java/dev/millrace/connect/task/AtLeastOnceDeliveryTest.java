@@ -91,7 +91,7 @@ class AtLeastOnceDeliveryTest {
         assertThat(harness.sentValues()).containsExactly("v1", "v2");
         assertThat(harness.counters.in()).isEqualTo(2);
         assertThat(harness.counters.out()).isZero();
-        assertThat(harness.counters.uncommitted()).isEqualTo(2);
+        assertThat(delivery.uncommitted()).isEqualTo(2);
     }
 
     @Test

@@ -35,10 +35,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
                                         part.name(),
                                         part.state(),
                                         part.error())),
-                        worker.sources().stream()
-                                .flatMap(task ->
-                                        failure(title(task.id()), task.id().connector(), task.state(), task.error())),
-                        worker.sinks().stream()
+                        sourcesAndSinks()
                                 .flatMap(task ->
                                         failure(title(task.id()), task.id().connector(), task.state(), task.error())),
                         worker.jobs().stream()
@@ -57,6 +54,10 @@ public record Progress(Graph graph, WorkerProgress worker) {
                 : Stream.empty();
     }
 
+    private Stream<WorkerProgress.Task> sourcesAndSinks() {
+        return Stream.concat(worker.sources().stream(), worker.sinks().stream());
+    }
+
     private String title(TaskId task) {
         return "task " + graph.name(task.connector()) + "-" + task.task();
     }
@@ -71,8 +72,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
     /** Returns whether a job or sink seems to work on records. Its counts may stand still meanwhile. */
     public boolean isBusy() {
         return worker.jobs().stream().anyMatch(task -> task.figures().busy())
-                || worker.sinks().stream()
-                        .anyMatch(task -> task.consumed() > task.put() + task.skipped() + task.failed());
+                || worker.sinks().stream().anyMatch(task -> task.underWay() > 0);
     }
 
     public Optional<WorkerProgress.Connector> connector(String name) {
@@ -104,7 +104,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
     private long ofJob(String connector, ToLongFunction<JobFigures> figure) {
         return worker.jobs().stream()
                 .filter(task -> task.id().connector().equals(connector))
-                .map(WorkerProgress.JobTask::figures)
+                .map(WorkerProgress.Task::figures)
                 .mapToLong(figure)
                 .sum();
     }
@@ -168,10 +168,7 @@ public record Progress(Graph graph, WorkerProgress worker) {
         worker.connectors().stream()
                 .filter(connector -> connector.counts().setAside() > 0)
                 .forEach(connector -> errors.put(graph.name(connector.name()), "see the log"));
-        worker.sources().stream()
-                .filter(task -> task.failed() > 0)
-                .forEach(task -> note(errors, task.id().connector(), task.error()));
-        worker.sinks().stream()
+        sourcesAndSinks()
                 .filter(task -> task.failed() > 0)
                 .forEach(task -> note(errors, task.id().connector(), task.error()));
         return errors;

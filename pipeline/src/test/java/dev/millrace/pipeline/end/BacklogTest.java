@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.millrace.broker.Broker;
 import dev.millrace.broker.BrokerConfig;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.client.BoundedReader;
@@ -133,7 +134,8 @@ class BacklogTest {
                         Set.of(input), List.of(), Set.of(), Set.of(), Set.of(), false, Map.of(), Set.of(), false));
         var sink = Subscriber.ofSink(
                 "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
-        var task = new WorkerProgress.SinkTask(new TaskId("sink", 0), RunState.RUNNING, 0, 0, 0, 0, 0, true, null);
+        var task = new WorkerProgress.Task(
+                new TaskId("sink", 0), RunState.RUNNING, 0, 0, true, false, JobFigures.NONE, null);
         var progress = new Progress(
                 new Graph(
                         "p",
@@ -161,7 +163,8 @@ class BacklogTest {
     void is_not_asked_for_a_while_when_a_sink_here_has_not_flushed() throws Exception {
         var sink = Subscriber.ofSink(
                 "sink", Map.of("topics", partition.topic(), "consumer.override.group.id", partition.topic()));
-        var task = new WorkerProgress.SinkTask(new TaskId("sink", 0), RunState.RUNNING, 0, 0, 0, 0, 0, true, null);
+        var task = new WorkerProgress.Task(
+                new TaskId("sink", 0), RunState.RUNNING, 0, 0, true, false, JobFigures.NONE, null);
         var progress = new Progress(
                 new Graph("p", List.of(new Part("sink", "sink", Map.of(), sink, null, null)), null),
                 new WorkerProgress(List.of(), List.of(), List.of(task), List.of()));

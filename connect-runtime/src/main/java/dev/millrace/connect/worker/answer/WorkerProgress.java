@@ -9,8 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the counters of this worker's connectors. They only grow while a task runs. */
-public record WorkerProgress(
-        List<Connector> connectors, List<SourceTask> sources, List<SinkTask> sinks, List<JobTask> jobs) {
+public record WorkerProgress(List<Connector> connectors, List<Task> sources, List<Task> sinks, List<Task> jobs) {
 
     /**
      * The progress of a connector.
@@ -45,7 +44,7 @@ public record WorkerProgress(
 
     /**
      * The records of all tasks of a connector, since the worker's start. A record that a sink reads twice counts once. A job has
-     * none: see {@link JobTask}.
+     * none: see {@link Task}.
      *
      * @param underWay read, and neither written, filtered nor set aside yet
      * @param byTopic the records that a source has written to each topic, or that a sink has read from it
@@ -65,57 +64,21 @@ public record WorkerProgress(
     }
 
     /**
-     * The counters of a source task.
+     * A task of a source or sink, or an instance of a job.
      *
-     * @param polled records returned by the connector
-     * @param written polled records acknowledged by the broker
-     * @param skipped polled records dropped by a transformation
-     * @param failed polled records skipped under {@code errors.tolerance=all}
-     * @param uncommitted polled records whose source offset is not committed yet
-     * @param idle whether the last poll returned nothing and all records are written and committed
-     * @param atEnd whether it is idle, and its metric {@code caught-up} is 1
+     * @param failed the records skipped under {@code errors.tolerance=all}, or reported by a sink's connector
+     * @param underWay the records that a source or sink has read, and has neither passed on, dropped nor set aside
+     * @param idle whether the last poll returned nothing and all records are committed
+     * @param atEnd whether a source is idle, and declares the end of its input
+     * @param figures {@link JobFigures#NONE} for a source or sink, and before the start of a job's instance
      */
-    public record SourceTask(
+    public record Task(
             TaskId id,
             RunState state,
-            long polled,
-            long written,
-            long skipped,
             long failed,
-            long uncommitted,
+            long underWay,
             boolean idle,
             boolean atEnd,
-            @Nullable Problem error) {}
-
-    /**
-     * The counters of a sink task.
-     *
-     * @param consumed records read from the broker
-     * @param put consumed records delivered to the connector
-     * @param skipped consumed records dropped by a transformation
-     * @param failed consumed records skipped under {@code errors.tolerance=all} or reported by the connector
-     * @param deadLettered failed records written to the dead letter queue
-     * @param idle whether the last poll returned nothing and all records are committed
-     */
-    public record SinkTask(
-            TaskId id,
-            RunState state,
-            long consumed,
-            long put,
-            long skipped,
-            long failed,
-            long deadLettered,
-            boolean idle,
-            @Nullable Problem error) {}
-
-    /**
-     * An instance of a job.
-     *
-     * @param figures {@link JobFigures#NONE} before its start
-     */
-    public record JobTask(
-            TaskId id,
-            RunState state,
             JobFigures figures,
             @Nullable Problem error) {}
 
@@ -124,13 +87,13 @@ public record WorkerProgress(
         return connectors.stream()
                         .filter(connector -> connector.type() == ConnectorType.SOURCE)
                         .allMatch(Connector::settled)
-                && sources.stream().allMatch(SourceTask::idle);
+                && sources.stream().allMatch(Task::idle);
     }
 
     /** Returns whether there are sources, each has tasks here, and all of these declare the end of their input. */
     public boolean sourcesAreAtEnd() {
         return !sources.isEmpty()
-                && sources.stream().allMatch(SourceTask::atEnd)
+                && sources.stream().allMatch(Task::atEnd)
                 && connectors.stream()
                         .filter(connector -> connector.type() == ConnectorType.SOURCE)
                         .map(Connector::name)

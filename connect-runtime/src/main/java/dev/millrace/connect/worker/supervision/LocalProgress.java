@@ -40,50 +40,38 @@ public record LocalProgress(
 
     public WorkerProgress of(PlanImage image, Function<Map<String, String>, ConnectorType> types) {
         List<WorkerProgress.Connector> connectors = new ArrayList<>();
-        List<WorkerProgress.SourceTask> sources = new ArrayList<>();
-        List<WorkerProgress.SinkTask> sinks = new ArrayList<>();
-        List<WorkerProgress.JobTask> jobs = new ArrayList<>();
+        List<WorkerProgress.Task> sources = new ArrayList<>();
+        List<WorkerProgress.Task> sinks = new ArrayList<>();
+        List<WorkerProgress.Task> jobs = new ArrayList<>();
         for (ConnectorPlan plan : image.connectors().values()) {
             ConnectorType type = types.apply(plan.config());
             connectors.add(connector(plan, type));
+            List<WorkerProgress.Task> tasks =
+                    type == ConnectorType.JOB ? jobs : type == ConnectorType.SOURCE ? sources : sinks;
             for (TaskId id : plan.tasks()) {
                 Supervisor run = runs.get(WorkId.of(id));
                 if (run != null && run.thread() instanceof TaskThread task) {
-                    TaskCounters counted = task.counters();
-                    RunState state = state(run);
-                    boolean idle = counted.idle() && state == RunState.RUNNING;
-                    if (type == ConnectorType.JOB) {
-                        AbstractJobTask job = task.job();
-                        jobs.add(new WorkerProgress.JobTask(
-                                id, state, job == null ? JobFigures.NONE : job.figures(), error(run)));
-                    } else if (type == ConnectorType.SOURCE) {
-                        sources.add(new WorkerProgress.SourceTask(
-                                id,
-                                state,
-                                counted.in(),
-                                counted.out(),
-                                counted.skipped(),
-                                counted.failed(),
-                                counted.uncommitted(),
-                                idle,
-                                idle && counted.isAtEnd(),
-                                error(run)));
-                    } else {
-                        sinks.add(new WorkerProgress.SinkTask(
-                                id,
-                                state,
-                                counted.in(),
-                                counted.out(),
-                                counted.skipped(),
-                                counted.failed(),
-                                counted.deadLettered(),
-                                idle,
-                                error(run)));
-                    }
+                    tasks.add(task(run, task));
                 }
             }
         }
         return new WorkerProgress(List.copyOf(connectors), List.copyOf(sources), List.copyOf(sinks), List.copyOf(jobs));
+    }
+
+    private WorkerProgress.Task task(Supervisor run, TaskThread task) {
+        TaskCounters counted = task.counters();
+        AbstractJobTask job = task.job();
+        RunState state = state(run);
+        boolean idle = counted.idle() && state == RunState.RUNNING;
+        return new WorkerProgress.Task(
+                task.id(),
+                state,
+                counted.failed(),
+                counted.in() - counted.out() - counted.skipped() - counted.failed(),
+                idle,
+                idle && counted.isAtEnd(),
+                job == null ? JobFigures.NONE : job.figures(),
+                error(run));
     }
 
     /** Returns the instances of a job that have started and not ended. */
