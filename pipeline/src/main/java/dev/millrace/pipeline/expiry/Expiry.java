@@ -5,11 +5,9 @@ import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.client.TopicKindClient;
 import dev.millrace.pipeline.graph.Graph;
-import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Subscriber;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -63,10 +61,7 @@ public final class Expiry implements AutoCloseable {
 
     /** Starts for a run, whose sinks and jobs may be in other processes. */
     public static Expiry start(ConnectWorker worker, Graph run) {
-        return new Expiry(
-                worker,
-                run.parts().stream().map(Part::input).filter(Objects::nonNull).toList(),
-                RUN_DELAY_MS);
+        return new Expiry(worker, run.subscribers(), RUN_DELAY_MS);
     }
 
     private void tick() {

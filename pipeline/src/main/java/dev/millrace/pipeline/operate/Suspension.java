@@ -75,6 +75,21 @@ public final class Suspension {
                 .toList());
     }
 
+    /**
+     * Stops connectors, and then {@linkplain #end ends} the suspension. A cancel waits until they have started again.
+     *
+     * @param note the state that a cancel leaves
+     */
+    public void restart(List<String> connectors, OperationContext context, String note) throws InterruptedException {
+        context.onCancel(Cancellation.atNextStep(note));
+        try {
+            stop(connectors);
+        } finally {
+            end();
+        }
+        context.onCancel(Cancellation.atOnce(note));
+    }
+
     private PlanCommand suspend(String connector, Map<String, String> notes) {
         return new PlanCommand.Suspend(connector, command, System.currentTimeMillis(), notes);
     }

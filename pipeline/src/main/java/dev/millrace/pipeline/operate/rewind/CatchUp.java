@@ -135,21 +135,11 @@ final class CatchUp {
                     ? idle + 1
                     : 0;
             if (idle == IDLE_PAUSES_MAX) {
-                finishFiles(name);
+                // A stop finishes the files, after the last commit.
+                suspension.restart(List.of(name), context, GOES_ON);
                 return;
             }
         }
-    }
-
-    /** A stop finishes the files, after the last commit. */
-    private void finishFiles(String sink) throws InterruptedException {
-        context.onCancel(Cancellation.atNextStep(GOES_ON));
-        try {
-            suspension.stop(List.of(sink));
-        } finally {
-            suspension.end();
-        }
-        context.onCancel(Cancellation.atOnce(GOES_ON));
     }
 
     /** Returns whether a part runs, and all that it waits for. */

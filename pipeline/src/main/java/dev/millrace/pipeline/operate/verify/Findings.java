@@ -3,6 +3,7 @@ package dev.millrace.pipeline.operate.verify;
 import dev.millrace.connect.task.Outages;
 import dev.millrace.connect.task.RecordStages;
 import dev.millrace.connect.verify.RowDifference;
+import dev.millrace.pipeline.Plural;
 import dev.millrace.rows.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -142,10 +143,6 @@ final class Findings {
         return !hasFailed() && !isOutdated && wrong() == 0;
     }
 
-    static String count(long count, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
-    }
-
     /** Returns lines without values. */
     List<String> summary() {
         if (failure != null) {
@@ -153,9 +150,9 @@ final class Findings {
         }
         List<String> lines = new ArrayList<>();
         long changing = sum(table -> table.changing);
-        lines.add(sink + ": " + count(sum(table -> table.rows), "row") + " in " + count(tables.size(), "table") + ", "
-                + (wrong() == 0 ? "no difference" : count(wrong(), "difference"))
-                + (changing == 0 ? "" : "; " + count(changing, "row") + " changed meanwhile"));
+        lines.add(sink + ": " + Plural.of(sum(table -> table.rows), "row") + " in " + Plural.of(tables.size(), "table")
+                + ", " + (wrong() == 0 ? "no difference" : Plural.of(wrong(), "difference"))
+                + (changing == 0 ? "" : "; " + Plural.of(changing, "row") + " changed meanwhile"));
         tables.forEach((name, table) -> {
             if (table.wrong() > 0) {
                 lines.add(String.format(
@@ -168,7 +165,7 @@ final class Findings {
             }
         });
         badRows.forEach(
-                (topic, count) -> lines.add("  " + topic + ": " + count(count, "bad record") + " without a row"));
+                (topic, count) -> lines.add("  " + topic + ": " + Plural.of(count, "bad record") + " without a row"));
         if (backlog != null && wrong() > 0) {
             lines.add("  note: " + backlog + ": let it catch up, then verify again");
         }
@@ -180,7 +177,7 @@ final class Findings {
     List<String> rows() {
         Stream<String> named = Stream.concat(
                 rows.stream().sorted(),
-                unnamed == 0 ? Stream.empty() : Stream.of("and " + count(unnamed, "further difference")));
+                unnamed == 0 ? Stream.empty() : Stream.of("and " + Plural.of(unnamed, "further difference")));
         return (hasFailed() ? Stream.ofNullable(cause) : named)
                 .map(line -> Printable.line(sink + ": " + line))
                 .toList();

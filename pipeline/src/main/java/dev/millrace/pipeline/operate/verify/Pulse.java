@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.operate.OperationContext;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +46,7 @@ final class Pulse {
 
     void show() {
         try {
-            context.progress(phase + step + (rows == 0 ? "" : ": " + Findings.count(rows, "row")));
+            context.progress(phase + step + (rows == 0 ? "" : ": " + Plural.of(rows, "row")));
         } catch (InterruptedException e) {
             throw new CancelledException(e);
         }

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.verify;
 
+import dev.millrace.pipeline.Plural;
 import dev.millrace.pipeline.operate.OperationReport;
 import java.util.Collection;
 import java.util.List;
@@ -37,9 +38,9 @@ record Verdict(String name, List<Findings> sinks) {
 
     /** Without all targets, the user would agree to unknown changes. */
     OperationReport asPlan() {
-        String work = "add " + Findings.count(sum(table -> table.missing), "row") + ", overwrite "
-                + Findings.count(sum(table -> table.different), "row") + " and delete "
-                + Findings.count(sum(table -> table.extra), "row");
+        String work = "add " + Plural.of(sum(table -> table.missing), "row") + ", overwrite "
+                + Plural.of(sum(table -> table.different), "row") + " and delete "
+                + Plural.of(sum(table -> table.extra), "row");
         boolean isKnown = sinks.stream().noneMatch(Findings::hasFailed);
         return wrong() == 0 || !isKnown
                 ? report()
@@ -62,7 +63,7 @@ record Verdict(String name, List<Findings> sinks) {
 
     private String state() {
         if (wrong() > 0) {
-            return name + " has " + Findings.count(wrong(), "difference");
+            return name + " has " + Plural.of(wrong(), "difference");
         }
         return name + (agree() ? " has no difference" : " is not verified");
     }

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.operate.verify;
 
-import dev.millrace.pipeline.operate.Cancellation;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.pipeline.operate.OperationReport;
@@ -35,28 +34,17 @@ public final class Verify implements Operation {
     private static OperationReport repair(OperationRequest request, OperationContext context)
             throws InterruptedException {
         var suspension = new Suspension(context.worker(), "verify " + request.name() + " --repair");
-        restart(List.of(), suspension, context);
+        // Starts the parts that an interrupted repair has left stopped.
+        suspension.restart(List.of(), context, "");
         try (var first = new Inspection(request, context)) {
             var before = new Verdict(request.name(), first.compare());
             if (before.agree()) {
                 return before.report();
             }
-            restart(context.isLive() ? first.partsToRestart() : List.of(), suspension, context);
+            suspension.restart(context.isLive() ? first.partsToRestart() : List.of(), context, "");
             context.runToEnd();
             return mend(() -> new Inspection(request, context), first, before, suspension);
         }
-    }
-
-    /** Also starts the parts that an interrupted repair has left stopped. */
-    private static void restart(List<String> parts, Suspension suspension, OperationContext context)
-            throws InterruptedException {
-        context.onCancel(Cancellation.atNextStep(""));
-        try {
-            suspension.stop(parts);
-        } finally {
-            suspension.end();
-        }
-        context.onCancel(Cancellation.atOnce(""));
     }
 
     private static OperationReport mend(
