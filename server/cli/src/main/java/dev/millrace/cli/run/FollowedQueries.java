@@ -6,7 +6,6 @@ import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.server.assembly.MillraceServer;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,24 +18,15 @@ final class FollowedQueries implements RunWatch.Renewal {
     private static final int PAUSE_FACTOR = 20;
 
     private final Supplier<PipelinePart> planner;
-    private final RunDescriptions descriptions;
+    private final RunSession first;
     private final MillraceServer server;
-    private final CountDownLatch stop;
-    private final Console console;
     private long seenRecords;
     private long dueNs = System.nanoTime();
 
-    FollowedQueries(
-            Supplier<PipelinePart> planner,
-            RunDescriptions descriptions,
-            MillraceServer server,
-            CountDownLatch stop,
-            Console console) {
+    FollowedQueries(Supplier<PipelinePart> planner, RunSession first) {
         this.planner = planner;
-        this.descriptions = descriptions;
-        this.server = server;
-        this.stop = stop;
-        this.console = console;
+        this.first = first;
+        this.server = first.server();
     }
 
     @Override
@@ -54,9 +44,9 @@ final class FollowedQueries implements RunWatch.Renewal {
             LOG.info("The queries keep their plans, and refuse the values that don't fit: error={}", e.getMessage());
             return false;
         }
-        var session = new RunSession(part, descriptions, server, null, console);
+        RunSession session = first.with(part);
         boolean recomputes = part.configs().entrySet().stream().allMatch(this::isQueryOrUnchanged)
-                && new WidenedQueries(part, server, stop, console).rewind(session);
+                && new WidenedQueries(part, server, first.stop(), first.console()).rewind(session);
         if (recomputes) {
             session.deploy(job -> false);
             seenRecords = 0;
@@ -81,7 +71,7 @@ final class FollowedQueries implements RunWatch.Renewal {
             return false;
         }
         seenRecords = records;
-        boolean haveChanged = descriptions.haveFilesChanged();
+        boolean haveChanged = first.descriptions().haveFilesChanged();
         dueNs = startNs + PAUSE_FACTOR * (System.nanoTime() - startNs);
         return haveChanged;
     }

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * anything is started or created.
  */
 public final class PipelineRun {
+    private static final long STOP_TIMEOUT_S = 30;
+
     private final RunOptions options;
 
     /** Null for a broker in this process. */
@@ -102,9 +104,14 @@ public final class PipelineRun {
     public void stop() {
         stop.countDown();
         Optional.ofNullable(operations).ifPresent(OperationRunner::close);
+        awaitEnd(stopped, console);
+    }
+
+    /** Waits for the end of a stop, and tells the user if it is late. */
+    static void awaitEnd(CountDownLatch stopped, Console console) {
         try {
-            if (!stopped.await(30, TimeUnit.SECONDS)) {
-                console.line("not everything has stopped within 30 s");
+            if (!stopped.await(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
+                console.line("not everything has stopped within " + STOP_TIMEOUT_S + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -282,8 +289,7 @@ public final class PipelineRun {
                     + server.bootstrapServers()
                     + server.httpAddress().map(address -> ", http " + address).orElse(""));
             page.ifPresent(address -> console.line("console at " + address));
-            var session = new RunSession(part, descriptions, server, cluster, console);
-            session.accompany(step);
+            var session = new RunSession(part, descriptions, server, cluster, console, stop, step);
             // Elsewhere, other processes may read the results.
             boolean isAlone = cluster == null && part.only().isEmpty();
             boolean recomputes = isAlone && new WidenedQueries(part, server, stop, console).rewind(session);
@@ -303,15 +309,14 @@ public final class PipelineRun {
                         page.orElseThrow(),
                         () -> console.line("no browser could be started: open " + page.orElseThrow() + " in yours"));
             }
-            RunWatch.Renewal renewal =
-                    isAlone ? new FollowedQueries(planner, descriptions, server, stop, console) : RunWatch.Renewal.NONE;
-            RunReport report = session.watch(untilDone, storage, stop, startedMs, server::runsOperation, renewal)
+            RunWatch.Renewal renewal = isAlone ? new FollowedQueries(planner, session) : RunWatch.Renewal.NONE;
+            RunReport report = session.watch(untilDone, storage, startedMs, server::runsOperation, renewal)
                     .report(
                             (System.currentTimeMillis() - startedMs) / 1000.0,
                             folder.path().toAbsolutePath().normalize().toString(),
                             server.bootstrapServers());
             if (lastStep != null && report.through()) {
-                finish(lastStep, server, session.held(storage, stop, job -> false), report.pipeline());
+                finish(lastStep, server, session.held(storage, job -> false), report.pipeline());
             }
             return report;
         } catch (RuntimeException e) {

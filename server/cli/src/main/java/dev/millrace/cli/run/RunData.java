@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The data of a run, for operations. Its server starts with the parts of the last run, and holds them. One thread, but for {@link #stop}. */
 public final class RunData implements AutoCloseable {
-
-    private static final long STOP_TIMEOUT_S = 30;
 
     private final RunFile file;
     private final RunDescriptions descriptions;
@@ -132,7 +129,7 @@ public final class RunData implements AutoCloseable {
             server = pending.start(config, plugins);
         }
         storage = new RunStorage(locked, server, cluster == null);
-        var session = new RunSession(part, descriptions, server, cluster, console);
+        var session = new RunSession(part, descriptions, server, cluster, console, stop, RunStep.NONE);
         hasParts = !server.connectWorker().connectors().isEmpty();
         List<String> changed = session.open();
         if (!changed.isEmpty() && (request.action() == Action.VERIFY || request.action() == Action.REPAIR)) {
@@ -147,7 +144,6 @@ public final class RunData implements AutoCloseable {
         server.operations()
                 .setHeld(session.held(
                         storage,
-                        stop,
                         job -> request.action() == Action.RECOMPUTE
                                 && List.of(job, pipeline()).contains(request.name())));
         operations = server.operations();
@@ -226,13 +222,7 @@ public final class RunData implements AutoCloseable {
         OperationRunner running = operations;
         if (running != null) {
             running.close();
-            try {
-                if (!closed.await(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
-                    console.line("not everything has stopped within " + STOP_TIMEOUT_S + " s");
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            PipelineRun.awaitEnd(closed, console);
         }
     }
 

@@ -43,35 +43,25 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The time of a run in which its server is up: the rollout, and the watch. Not thread-safe. */
-final class RunSession {
+/**
+ * The time of a run in which its server is up: the rollout, and the watch. Not thread-safe.
+ *
+ * @param cluster null for a broker in the server
+ */
+record RunSession(
+        PipelinePart part,
+        RunDescriptions descriptions,
+        MillraceServer server,
+        @Nullable BrokerAccess cluster,
+        Console console,
+        CountDownLatch stop,
+        RunStep step) {
     /** The admin client pauses this long in each description of a classic group. Kafka's default is 100. */
     private static final int OWN_BROKER_RETRY_BACKOFF_MS = 2;
 
-    private final PipelinePart part;
-    private final RunDescriptions descriptions;
-    private final MillraceServer server;
-    private final @Nullable BrokerAccess cluster;
-    private final Console console;
-    private RunStep step = RunStep.NONE;
-
-    /** @param cluster null for a broker in the server */
-    RunSession(
-            PipelinePart part,
-            RunDescriptions descriptions,
-            MillraceServer server,
-            @Nullable BrokerAccess cluster,
-            Console console) {
-        this.part = part;
-        this.descriptions = descriptions;
-        this.server = server;
-        this.cluster = cluster;
-        this.console = console;
-    }
-
-    /** Takes effect with the next {@link #deploy}. */
-    void accompany(RunStep beside) {
-        step = beside;
+    /** Returns the session that deploys a newer plan on the same server. */
+    RunSession with(PipelinePart newer) {
+        return new RunSession(newer, descriptions, server, cluster, console, stop, RunStep.NONE);
     }
 
     /**
@@ -156,7 +146,7 @@ final class RunSession {
     }
 
     /** Returns the parts for operations. They run as the file has them. */
-    HeldParts held(RunStorage storage, CountDownLatch stop, Predicate<String> beginsAgain) {
+    HeldParts held(RunStorage storage, Predicate<String> beginsAgain) {
         return new HeldParts() {
             @Override
             public boolean hasOwnBroker() {
@@ -166,7 +156,7 @@ final class RunSession {
             @Override
             public void runToEnd() throws InterruptedException {
                 try {
-                    runOnce(storage, stop, beginsAgain);
+                    runOnce(storage, beginsAgain);
                 } catch (UserError e) {
                     throw new PipelineException(String.valueOf(e.getMessage()), e);
                 } finally {
@@ -176,10 +166,9 @@ final class RunSession {
         };
     }
 
-    private void runOnce(RunStorage storage, CountDownLatch stop, Predicate<String> beginsAgain)
-            throws InterruptedException {
+    private void runOnce(RunStorage storage, Predicate<String> beginsAgain) throws InterruptedException {
         deploy(beginsAgain);
-        RunReport report = watch(true, storage, stop, System.currentTimeMillis(), () -> false, RunWatch.Renewal.NONE)
+        RunReport report = watch(true, storage, System.currentTimeMillis(), () -> false, RunWatch.Renewal.NONE)
                 .report(0, "", "");
         Summary.ofParts(report).forEach(console::line);
         if (report.stopped() || report.failed()) {
@@ -209,12 +198,7 @@ final class RunSession {
      * @param renewal for a run without an end
      */
     Outcome watch(
-            boolean untilDone,
-            RunStorage storage,
-            CountDownLatch stop,
-            long startedMs,
-            BooleanSupplier isOperated,
-            RunWatch.Renewal renewal)
+            boolean untilDone, RunStorage storage, long startedMs, BooleanSupplier isOperated, RunWatch.Renewal renewal)
             throws InterruptedException {
         ConnectWorker worker = server.connectWorker();
         Graph graph = part.plan().graph().withWords(part.plan().ends(), console.words());
