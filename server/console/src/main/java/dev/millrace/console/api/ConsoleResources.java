@@ -19,7 +19,8 @@ public final class ConsoleResources {
         resources.add(new AboutResource(context));
         resources.add(new LayoutResource(context.layouts()));
         resources.add(new TopicsResource(context));
-        resources.add(new GroupsResource(context));
+        var groups = new GroupsResource(context);
+        resources.add(groups);
         resources.add(new NodesResource(context));
         resources.add(new RecordsResource(context));
         resources.add(new QueryResource(context));
@@ -28,7 +29,7 @@ public final class ConsoleResources {
         resources.add(new ConnectorsResource(context));
         resources.add(new OffsetsResource(context));
         resources.add(new NamesResource(context));
-        resources.add(new JobsResource(context));
+        resources.add(new JobsResource(context, groups));
         return resources;
     }
 }

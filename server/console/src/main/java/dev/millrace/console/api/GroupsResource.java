@@ -55,8 +55,7 @@ public final class GroupsResource {
 
         Place place() {
             if (to != null && shift == null) {
-                return Place.parse(to)
-                        .orElseThrow(() -> ClusterException.refused(to + " is no place: expected " + Place.FORMS));
+                return Place.of(to);
             }
             if (shift != null && to == null) {
                 return Place.parseShift(shift)

@@ -3,17 +3,13 @@ package dev.millrace.console.api;
 import dev.millrace.connect.access.Caller;
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
-import dev.millrace.connect.access.Right;
 import dev.millrace.console.ConsoleContext;
-import dev.millrace.console.identity.Identity;
 import dev.millrace.console.jobs.JobDetails;
 import dev.millrace.console.jobs.LocalJob;
 import dev.millrace.console.jobs.StoreAnswer;
 import dev.millrace.console.jobs.TaskRow;
 import dev.millrace.console.peers.Peers;
-import dev.millrace.operations.cluster.Snapshots;
 import dev.millrace.operations.cluster.groups.GroupDetails;
-import dev.millrace.operations.cluster.shared.SharedCluster;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -21,7 +17,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the inside of a job. Its state, figures and actions have the routes of a connector. */
@@ -31,13 +26,12 @@ public final class JobsResource {
 
     private final ConsoleContext context;
     private final Peers peers;
-    private final Snapshots<GroupDetails> groups;
+    private final GroupsResource groups;
 
-    JobsResource(ConsoleContext context) {
+    JobsResource(ConsoleContext context, GroupsResource groups) {
         this.context = context;
         this.peers = new Peers(context);
-        this.groups = new Snapshots<>(
-                name -> context.cluster().snapshot(() -> context.cluster().group(name)));
+        this.groups = groups;
     }
 
     @GET
@@ -54,11 +48,7 @@ public final class JobsResource {
     @Needs(HttpRole.LOOK)
     public @Nullable Aged<List<TaskRow>> tasks(@QueryParam("name") @Nullable String name) {
         LocalJob job = job(name);
-        String id = job.config().applicationId();
-        Aged<GroupDetails> group = Aged.of(Identity.ofServer(context)
-                .needing(
-                        List.of(Right.onGroup(AclOperation.DESCRIBE, id)),
-                        () -> groups.get(id, SharedCluster.deadline())));
+        Aged<GroupDetails> group = groups.details(job.config().applicationId());
         return group == null ? null : new Aged<>(TaskRow.of(job, group.value().partitions(), peers), group.ageMs());
     }
 

@@ -14,6 +14,7 @@ import dev.millrace.connect.worker.deployment.Deployments;
 import dev.millrace.console.ConsoleContext;
 import dev.millrace.operations.cluster.Snapshot;
 import dev.millrace.operations.cluster.Snapshots;
+import dev.millrace.operations.cluster.groups.Place;
 import dev.millrace.operations.cluster.shared.SharedCluster;
 import dev.millrace.operations.offsets.OffsetChange;
 import dev.millrace.operations.offsets.OffsetDocument;
@@ -146,10 +147,7 @@ public final class OffsetsResource {
                 Objects.requireNonNullElse(request.topics(), List.of()),
                 Objects.requireNonNullElse(request.partitions(), List.of()));
         return switch (Parameters.required("kind", request.kind())) {
-            case MOVE ->
-                OffsetTarget.place(choice, Parameters.required("place", request.to()))
-                        .orElseThrow(() -> RequestRefusedException.badRequest(
-                                request.to() + " is no place: expected " + OffsetTarget.PLACES));
+            case MOVE -> OffsetTarget.place(choice, Place.of(Parameters.required("place", request.to())));
             case EDIT ->
                 OffsetTarget.listed(
                         OffsetDocument.parse("offsets.json", Parameters.required("document", request.document())));

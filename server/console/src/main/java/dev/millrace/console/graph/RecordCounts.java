@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,9 +146,7 @@ public final class RecordCounts {
 
     private boolean isCompacted(String topic) {
         try {
-            return Setting.read(client, new ConfigResource(ConfigResource.Type.TOPIC, topic)).stream()
-                    .anyMatch(setting -> setting.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG)
-                            && TopicConfig.CLEANUP_POLICY_COMPACT.equals(setting.value()));
+            return Setting.onlyCompacts(Setting.ofTopic(client, topic));
         } catch (ClusterException e) {
             LOG.debug("A topic counts as one of events: topic={} error={}", topic, e.toString());
             return false;

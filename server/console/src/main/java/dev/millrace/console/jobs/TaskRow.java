@@ -3,6 +3,7 @@ package dev.millrace.console.jobs;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.console.peers.Peers;
+import dev.millrace.operations.cluster.Sums;
 import dev.millrace.operations.cluster.groups.GroupPartition;
 import dev.millrace.pipeline.job.JobTask;
 import java.util.Comparator;
@@ -61,21 +62,13 @@ public record TaskRow(
     }
 
     private static TaskRow row(Key key, List<GroupPartition> partitions, Optional<StatusDetails.Part> instance) {
-        List<Long> lags =
-                partitions.stream().map(TaskRow::lag).flatMap(Optional::stream).toList();
         return new TaskRow(
                 key.subTopology() < 0 ? null : key.subTopology() + "_" + key.partition(),
                 key.partition(),
                 partitions.stream().map(GroupPartition::topic).sorted().toList(),
                 instance.map(StatusDetails.Part::id).orElse(null),
                 instance.map(StatusDetails.Part::workerId).orElse(null),
-                lags.size() < partitions.size()
-                        ? null
-                        : lags.stream().mapToLong(Long::longValue).sum());
-    }
-
-    private static Optional<Long> lag(GroupPartition partition) {
-        return Optional.ofNullable(partition.lag());
+                Sums.of(partitions, GroupPartition::lag));
     }
 
     private static Optional<StatusDetails.Part> instanceOf(LocalJob job, String clientId) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,19 @@ public record Setting(
         return read(client, new ConfigResource(ConfigResource.Type.BROKER, id));
     }
 
-    /** Reads the settings, the changed ones first. */
-    public static List<Setting> read(ClusterClient client, ConfigResource resource) {
+    /** Reads the settings of a topic, the changed ones first. */
+    public static List<Setting> ofTopic(ClusterClient client, String topic) {
+        return read(client, new ConfigResource(ConfigResource.Type.TOPIC, topic));
+    }
+
+    /** Returns whether a topic with these settings is compacted, and never deletes by age. */
+    public static boolean onlyCompacts(List<Setting> settings) {
+        return settings.stream()
+                .anyMatch(setting -> setting.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG)
+                        && TopicConfig.CLEANUP_POLICY_COMPACT.equals(setting.value()));
+    }
+
+    private static List<Setting> read(ClusterClient client, ConfigResource resource) {
         var options = new DescribeConfigsOptions().includeSynonyms(true).includeDocumentation(true);
         var described =
                 client.admin().describeConfigs(List.of(resource), options).all();

@@ -6,14 +6,12 @@ import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.operations.cluster.groups.Place;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the wanted offsets of a connector from its present ones. Throws {@link RequestRefusedException} for an impossible target. */
 public interface OffsetTarget {
-    /** The texts that {@link #place} accepts. */
-    String PLACES = Place.FORMS;
 
     List<OffsetEntry> offsets(Positions present);
 
@@ -27,20 +25,36 @@ public interface OffsetTarget {
         return present -> choice.in(present).stream().map(OffsetEntry::none).toList();
     }
 
-    /** Moves a sink to {@code earliest}, {@code latest}, an offset or a time. Empty for another text. */
-    static Optional<OffsetTarget> place(PartitionChoice choice, String place) {
-        return Place.parse(place)
-                .map(parsed -> parsed instanceof Place.Offset exact
-                        ? at(choice, exact.offset())
-                        : RangeTarget.of(choice, parsed));
+    static OffsetTarget place(PartitionChoice choice, Place place) {
+        return new ToPlace(choice, place);
     }
 
-    private static OffsetTarget at(PartitionChoice choice, long offset) {
-        return present -> checked(
-                present,
-                choice.readBySink(present).stream()
-                        .map(partition -> new OffsetEntry(partition, OffsetEntry.sinkOffset(offset)))
-                        .toList());
+    /** Moves a sink to a place. An end or a time needs the partitions' ranges, which only Millrace's workers list. */
+    record ToPlace(PartitionChoice choice, Place place) implements OffsetTarget {
+
+        @Override
+        public @Nullable Long timeMs() {
+            return place instanceof Place.Time time ? time.timeMs() : null;
+        }
+
+        @Override
+        public List<OffsetEntry> offsets(Positions present) {
+            List<OffsetEntry> wanted = choice.readBySink(present).stream()
+                    .map(partition -> new OffsetEntry(partition, OffsetEntry.sinkOffset(in(present.range(partition)))))
+                    .toList();
+            return place instanceof Place.Offset ? checked(present, wanted) : wanted;
+        }
+
+        private long in(@Nullable PartitionRange known) {
+            if (place instanceof Place.Offset exact) {
+                return exact.offset();
+            }
+            PartitionRange range = Objects.requireNonNull(known);
+            if (place instanceof Place.Time) {
+                return range.atTime();
+            }
+            return place == Place.End.EARLIEST ? range.start() : range.end();
+        }
     }
 
     /** Takes the offsets in a user's document. */

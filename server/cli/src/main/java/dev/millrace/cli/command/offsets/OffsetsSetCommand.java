@@ -5,10 +5,10 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.operations.cluster.groups.Place;
 import dev.millrace.operations.offsets.OffsetDocument;
 import dev.millrace.operations.offsets.OffsetTarget;
 import dev.millrace.operations.offsets.PartitionChoice;
-import dev.millrace.operations.offsets.RangeTarget;
 import dev.millrace.pipeline.declaration.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -54,11 +54,11 @@ public final class OffsetsSetCommand extends OffsetChangeCommand {
         String place = invocation
                 .value("to")
                 .orElseThrow(() -> new UsageException("--to or --file is missing: name the new offsets"));
-        OffsetTarget target = OffsetTarget.place(choice, place)
-                .orElseThrow(() -> new UsageException("--to " + place + ": expected " + OffsetTarget.PLACES));
-        if (target instanceof RangeTarget) {
+        Place parsed =
+                Place.parse(place).orElseThrow(() -> new UsageException("--to " + place + ": expected " + Place.FORMS));
+        if (!(parsed instanceof Place.Offset)) {
             client.requireMillrace("--to " + place);
         }
-        return target;
+        return OffsetTarget.place(choice, parsed);
     }
 }

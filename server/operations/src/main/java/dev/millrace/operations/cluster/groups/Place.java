@@ -1,5 +1,6 @@
 package dev.millrace.operations.cluster.groups;
 
+import dev.millrace.operations.cluster.ClusterException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -25,6 +26,11 @@ public sealed interface Place {
 
     /** A distance from the committed offset, within the partition's ends. */
     record Shift(long offsets) implements Place {}
+
+    /** Reads one of the {@link #FORMS}, and refuses other text. */
+    static Place of(String text) {
+        return parse(text).orElseThrow(() -> ClusterException.refused(text + " is no place: expected " + FORMS));
+    }
 
     /** Reads one of the {@link #FORMS}; empty for other text. */
     static Optional<Place> parse(String text) {

@@ -1,5 +1,6 @@
 package dev.millrace.operations.cluster.topics;
 
+import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.operations.cluster.ClusterClient;
 import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.operations.cluster.Deadline;
@@ -28,9 +29,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
@@ -150,11 +149,12 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
             }
         }
         if (!operations.isEmpty()) {
+            var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
             client.get(
                     "change the settings of topic " + name,
                     client.admin()
                             .incrementalAlterConfigs(
-                                    Map.of(resource(name), operations), new AlterConfigsOptions().validateOnly(dryRun))
+                                    Map.of(topic, operations), new AlterConfigsOptions().validateOnly(dryRun))
                             .all());
         }
         return changes;
@@ -163,7 +163,7 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
     /** Returns the settings of a topic, the changed ones first. */
     public List<Setting> settings(String name) {
         client.describe(name);
-        return Setting.read(client, resource(name));
+        return Setting.ofTopic(client, name);
     }
 
     /** Adds partitions until the topic has this many. */
@@ -190,18 +190,14 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
     /** Deletes the present records of a topic. Its offsets continue. */
     public Removed empty(String name) {
         TopicDescription topic = changeable(name);
-        for (Setting setting : Setting.read(client, resource(name))) {
-            if (setting.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG)
-                    && TopicConfig.CLEANUP_POLICY_COMPACT.equals(setting.value())) {
-                throw ClusterException.refused(
-                        "topic " + name
-                                + " is compacted, so brokers don't empty it: set cleanup.policy=compact,delete first, or delete the topic");
-            }
+        if (Setting.onlyCompacts(Setting.ofTopic(client, name))) {
+            throw ClusterException.refused(
+                    "topic " + name
+                            + " is compacted, so brokers don't empty it: set cleanup.policy=compact,delete first, or delete the topic");
         }
         Ranges ranges = Ranges.read(client, List.of(topic));
         Map<TopicPartition, RecordsToDelete> ends = new HashMap<>();
-        for (TopicPartitionInfo info : topic.partitions()) {
-            var partition = new TopicPartition(name, info.partition());
+        for (TopicPartition partition : ClusterAdmin.partitionsOf(List.of(topic))) {
             ends.put(
                     partition,
                     RecordsToDelete.beforeOffset(ranges.require(partition).end()));
@@ -233,7 +229,7 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
         for (String other : client.topicNames().stream().limit(1).toList()) {
             List<String> known;
             try {
-                known = Setting.read(client, resource(other)).stream()
+                known = Setting.ofTopic(client, other).stream()
                         .map(Setting::name)
                         .toList();
             } catch (ClusterException e) {
@@ -277,9 +273,5 @@ public record TopicChanges(ClusterClient client, boolean dryRun) {
     private static ClusterException unknown(String setting, Collection<String> known) {
         return ClusterException.refused(
                 ClusterException.unknown("setting", setting, known, "millrace topics describe NAME --all lists them"));
-    }
-
-    private static ConfigResource resource(String topic) {
-        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 }

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * The topics that names and patterns select for a deletion. In a pattern, {@code *} is any text and {@code ?} one character.
@@ -55,10 +53,8 @@ public record TopicPatterns(List<String> selected, List<String> spared) {
         if (InternalTopics.hasUsualName(topic)) {
             return !topic.matches("[^_].*-(changelog|repartition)");
         }
-        List<Setting> settings = Setting.read(client, new ConfigResource(ConfigResource.Type.TOPIC, topic));
-        return settings.stream()
-                        .anyMatch(setting -> setting.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG)
-                                && TopicConfig.CLEANUP_POLICY_COMPACT.equals(setting.value()))
+        List<Setting> settings = Setting.ofTopic(client, topic);
+        return Setting.onlyCompacts(settings)
                 && TopicKind.of(settings.stream()
                                 .filter(Setting::changed)
                                 .collect(Collectors.toMap(Setting::name, setting -> String.valueOf(setting.value()))))
