@@ -3,8 +3,8 @@ package dev.millrace.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.operations.cluster.ClusterException;
 import dev.millrace.pipeline.job.JobConfig;
-import dev.millrace.rows.NearestName;
 import dev.millrace.server.UserError;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,10 +39,7 @@ public final class Connectors {
 
     /** Returns the error for a name that is not among the known ones. It has the remedy unless a known name is similar. */
     public static UserError unknown(String name, List<String> known, String remedy) {
-        return new UserError("no connector " + name + ": "
-                + NearestName.of(name, known)
-                        .map(near -> "did you mean " + near + "?")
-                        .orElse(remedy));
+        return new UserError(ClusterException.unknown("connector", name, known, remedy));
     }
 
     /** Returns the config as the worker answers. Kafka Connect's has passwords in clear text. */

@@ -21,6 +21,11 @@ public final class DeclarationArgument {
                 "set", "VARIABLE=VALUE", "The value of one of the pipeline's variables. May be given several times.");
     }
 
+    /** Returns the variables of a command that has no data folder of its own. */
+    public static Map<String, String> defaultDataDir() {
+        return Map.of("data.dir", Path.of("data").toAbsolutePath().toString());
+    }
+
     public static Path path(Invocation invocation) throws UsageException {
         return Path.of(invocation.requiredArgument("PATH"));
     }

@@ -7,7 +7,7 @@ import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.preview.DryRun;
 import dev.millrace.pipeline.declaration.Declaration;
-import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.WorkerDescriptions;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** The options of commands that run a connector's stages in this process. */
@@ -39,8 +40,7 @@ public final class DryRunOptions {
     public static Options options() {
         return new Options()
                 .addOption(DeclarationArgument.setOption())
-                .addOption(Command.valued(
-                        "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
+                .addOption(pluginPathOption())
                 .addOption(
                         Command.valued(
                                 "config",
@@ -49,11 +49,13 @@ public final class DryRunOptions {
                 .addOption(Command.valued("override", "NAME=VALUE", "A server setting. May be given several times."));
     }
 
-    public static List<DeclaredConnector> connectors(Invocation invocation) throws UsageException {
-        Declaration declaration = DeclarationArgument.read(
-                invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
-        return Planner.plan(declaration, ends(invocation), job -> false, descriptions(invocation, declaration))
-                .connectors();
+    public static Option pluginPathOption() {
+        return Command.valued("plugin-path", "FOLDER", "A folder with further plugins. May be given several times.");
+    }
+
+    /** Plans with the plugins of the options' worker, and builds the jobs if {@code withJobs} is set. */
+    public static Plan plan(Invocation invocation, Declaration declaration, boolean withJobs) throws UsageException {
+        return Planner.plan(declaration, ends(invocation), job -> withJobs, descriptions(invocation, declaration));
     }
 
     /** Returns descriptions from the plugins of the options' worker. */

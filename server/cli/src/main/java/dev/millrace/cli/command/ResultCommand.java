@@ -12,7 +12,9 @@ public abstract class ResultCommand extends Command {
         super(name, arguments, description);
     }
 
-    protected abstract Options ownOptions();
+    protected Options ownOptions() {
+        return new Options();
+    }
 
     protected abstract Result run(Invocation invocation) throws Exception;
 

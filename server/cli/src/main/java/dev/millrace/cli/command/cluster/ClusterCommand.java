@@ -1,12 +1,13 @@
 package dev.millrace.cli.command.cluster;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.access.BrokerAccess;
 import dev.millrace.cli.cluster.LocalCluster;
 import dev.millrace.cli.cluster.Report;
 import dev.millrace.cli.command.BrokerOptions;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
+import dev.millrace.cli.command.Result;
+import dev.millrace.cli.command.ResultCommand;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.server.TerminalText;
 import dev.millrace.server.UserError;
@@ -14,13 +15,12 @@ import dev.millrace.server.logging.Logs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 
-/** The shared part of the {@code millrace cluster} commands: the choice of the cluster, progress, and the output format. */
-abstract class ClusterCommand extends Command {
+/** The shared part of the {@code millrace cluster} commands: the choice of the cluster, and progress. */
+abstract class ClusterCommand extends ResultCommand {
 
     /** Not under ./data, which is the log directory of a server without settings. */
     private static final String FOLDER = "cluster-data";
@@ -29,29 +29,25 @@ abstract class ClusterCommand extends Command {
         super(name, "", description);
     }
 
-    abstract Options ownOptions();
+    abstract Options clusterOptions();
 
     abstract Report run(Invocation invocation, Consumer<String> progress)
             throws UsageException, IOException, InterruptedException;
 
     @Override
-    public final Options options() {
-        return ownOptions()
+    protected final Options ownOptions() {
+        return clusterOptions()
                 .addOption(Command.valued(
-                        "data", "FOLDER", "The folder of the cluster on this machine. Default: ./" + FOLDER + "."))
-                .addOption(
-                        Command.valued("output", "FORMAT", "text or json: how the result is printed. Default: text."));
+                        "data", "FOLDER", "The folder of the cluster on this machine. Default: ./" + FOLDER + "."));
     }
 
     @Override
-    public final int execute(Invocation invocation) throws UsageException, InterruptedException {
+    protected final Result run(Invocation invocation) throws UsageException, InterruptedException {
         boolean json = invocation.wantsJson();
         Logs.hideClientRetries();
         try {
             Report report = run(invocation, line -> print(json ? invocation.err() : invocation.out(), line));
-            List<String> lines = json ? List.of(new ObjectMapper().writeValueAsString(report)) : report.lines();
-            lines.forEach(line -> print(invocation.out(), line));
-            return 0;
+            return new Result(report, report.lines());
         } catch (IOException e) {
             throw new UserError(
                     "the cluster's folder can't be used (" + e.getClass().getSimpleName() + ": " + e.getMessage()

@@ -29,7 +29,7 @@ public final class ClusterRebalanceCommand extends ClusterCommand {
     }
 
     @Override
-    Options ownOptions() {
+    Options clusterOptions() {
         return new Options()
                 .addOption(Command.valued(
                         "replication-factor",

@@ -27,7 +27,7 @@ public final class ClusterRemoveCommand extends ClusterCommand {
     }
 
     @Override
-    Options ownOptions() {
+    Options clusterOptions() {
         return new Options()
                 .addOption(Command.valued("node", "ID", "The node to remove."))
                 .addOptions(accessOptions());

@@ -22,7 +22,7 @@ public final class ClusterStartCommand extends ClusterCommand {
     }
 
     @Override
-    Options ownOptions() {
+    Options clusterOptions() {
         return new Options()
                 .addOption(Command.valued('n', "nodes", "NUMBER", "The number of nodes of a new cluster. Default: 3."))
                 .addOption(Command.valued(

@@ -26,7 +26,7 @@ public final class ClusterStatusCommand extends ClusterCommand {
     }
 
     @Override
-    Options ownOptions() {
+    Options clusterOptions() {
         return accessOptions();
     }
 

@@ -16,7 +16,7 @@ public final class ClusterStopCommand extends ClusterCommand {
     }
 
     @Override
-    Options ownOptions() {
+    Options clusterOptions() {
         return new Options().addOption(Command.valued("node", "ID", "Stop only this node."));
     }
 

@@ -10,18 +10,12 @@ import dev.millrace.connect.worker.answer.DeadLetter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.commons.cli.Options;
 
 /** Prints one dead letter. */
 public final class DlqShowCommand extends RestCommand {
 
     public DlqShowCommand() {
         super("dlq show", "CONNECTOR ID", "Prints a dead letter: key, value, headers and error.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options();
     }
 
     @Override

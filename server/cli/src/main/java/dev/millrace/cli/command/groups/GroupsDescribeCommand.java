@@ -9,7 +9,6 @@ import dev.millrace.cli.survey.Survey;
 import dev.millrace.connect.access.Right;
 import dev.millrace.operations.cluster.groups.GroupDetails;
 import java.util.List;
-import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -23,11 +22,6 @@ public final class GroupsDescribeCommand extends BrokerCommand {
     @Override
     public List<Right> neededRights(Invocation invocation) {
         return invocation.onArguments(AclOperation.DESCRIBE, ResourceType.GROUP);
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options();
     }
 
     @Override

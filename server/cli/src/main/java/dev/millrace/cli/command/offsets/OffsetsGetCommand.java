@@ -10,18 +10,12 @@ import dev.millrace.cli.offsets.OffsetClient;
 import dev.millrace.cli.offsets.OffsetText;
 import dev.millrace.operations.offsets.Positions;
 import java.util.Map;
-import org.apache.commons.cli.Options;
 
 /** {@code millrace offsets get}: shows committed offsets. */
 public final class OffsetsGetCommand extends RestCommand {
 
     public OffsetsGetCommand() {
         super("offsets get", "NAME", "Shows the committed offsets of a connector, and the lag of a sink or job.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options();
     }
 
     @Override

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.commons.cli.Options;
 
 /** {@code millrace cancel}: ends the running operations of a pipeline. */
 public final class CancelCommand extends RestCommand {
@@ -30,11 +29,6 @@ public final class CancelCommand extends RestCommand {
                 "cancel",
                 "NAME",
                 "Cancels the running verify, repair, reload or recompute of a deployed pipeline. The status is 0 only if it has ended.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options();
     }
 
     @Override

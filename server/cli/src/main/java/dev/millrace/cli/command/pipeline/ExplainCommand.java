@@ -27,7 +27,6 @@ import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.plan.Plan;
-import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.rights.PipelineRights;
 import dev.millrace.pipeline.rights.Rights;
 import dev.millrace.rows.contract.Table;
@@ -93,11 +92,7 @@ public final class ExplainCommand extends ResultCommand {
         Pipeline typed = declaration.pipeline();
         boolean needsJobs = !declaration.queries().isEmpty()
                 || (typed != null && !typed.shortForm().isEmpty());
-        Plan plan = Planner.plan(
-                declaration,
-                DryRunOptions.ends(invocation),
-                job -> needsJobs,
-                DryRunOptions.descriptions(invocation, declaration));
+        Plan plan = DryRunOptions.plan(invocation, declaration, needsJobs);
         Pipeline pipeline = pipeline(invocation, plan);
         WorkerConfig worker = DryRunOptions.worker(invocation);
         Map<String, Map<String, String>> masked =
@@ -184,11 +179,7 @@ public final class ExplainCommand extends ResultCommand {
 
     private static Result rights(Invocation invocation) throws UsageException {
         Declaration declaration = DeclarationArgument.read(invocation, Map.of("data.dir", PipelineText.DATA_DIR));
-        Plan plan = Planner.plan(
-                declaration,
-                DryRunOptions.ends(invocation),
-                job -> true,
-                DryRunOptions.descriptions(invocation, declaration));
+        Plan plan = DryRunOptions.plan(invocation, declaration, true);
         KafkaPrincipal user = Principals.of(
                 invocation.value("user").orElse(pipeline(invocation, plan).name()));
         Rights rights;

@@ -52,8 +52,7 @@ public final class LintCommand extends ResultCommand {
     protected Options ownOptions() {
         return new Options()
                 .addOption(DeclarationArgument.setOption())
-                .addOption(Command.valued(
-                        "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
+                .addOption(DryRunOptions.pluginPathOption())
                 .addOption(Command.flag("allow-unknown", "Report an unknown setting as a warning instead of an error."))
                 .addOption(Command.flag(
                         "deep", "Also run the plugins' own checks, which may open files and connections."));
@@ -65,9 +64,7 @@ public final class LintCommand extends ResultCommand {
         Plugins plugins = LocalPlugins.of(worker);
         Plan plan;
         try {
-            Declaration read = DeclarationArgument.reader(
-                            invocation,
-                            Map.of("data.dir", Path.of("data").toAbsolutePath().toString()))
+            Declaration read = DeclarationArgument.reader(invocation, DeclarationArgument.defaultDataDir())
                     .read(DeclarationArgument.path(invocation));
             plan = Planner.plan(
                     read,

@@ -148,7 +148,9 @@ public final class PreviewCommand extends ResultCommand {
     }
 
     private static DeclaredConnector connector(Invocation invocation) throws UsageException {
-        List<DeclaredConnector> all = DryRunOptions.connectors(invocation);
+        var declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir());
+        List<DeclaredConnector> all =
+                DryRunOptions.plan(invocation, declaration, false).connectors();
         if (all.isEmpty()) {
             throw new UsageException(DeclarationArgument.path(invocation) + " has no connector");
         }

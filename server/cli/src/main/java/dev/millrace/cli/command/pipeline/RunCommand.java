@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.millrace.cli.command.BrokerOptions;
 import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.DeclarationArgument;
 import dev.millrace.cli.command.ErrorLine;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
@@ -46,10 +47,7 @@ public final class RunCommand extends Command {
     @Override
     public Options options() {
         return new Options()
-                .addOption(Command.valued(
-                        "set",
-                        "VARIABLE=VALUE",
-                        "The value of one of the pipeline's variables. May be given several times."))
+                .addOption(DeclarationArgument.setOption())
                 .addOption(Command.valued(
                         "bootstrap-servers",
                         "HOST:PORT,...",

@@ -13,7 +13,6 @@ import dev.millrace.pipeline.testing.PipelineTests;
 import dev.millrace.pipeline.testing.TestResult;
 import dev.millrace.server.UserError;
 import dev.millrace.server.logging.Logs;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,7 @@ public final class TestCommand extends ResultCommand {
     @Override
     protected Result run(Invocation invocation) throws UsageException {
         String argument = invocation.requiredArgument("PIPELINE");
-        Declaration declaration = DeclarationArgument.read(
-                invocation, Map.of("data.dir", Path.of("data").toAbsolutePath().toString()));
+        Declaration declaration = DeclarationArgument.read(invocation, DeclarationArgument.defaultDataDir());
         if (declaration.pipeline() == null) {
             throw new UserError(
                     "no pipeline at " + argument + ": expected a YAML file, or a folder with a " + PipelineFile.NAME);

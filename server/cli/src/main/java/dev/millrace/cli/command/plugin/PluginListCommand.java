@@ -32,8 +32,7 @@ public final class PluginListCommand extends ResultCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.valued(
-                        "plugin-path", "FOLDER", "A folder with further plugins. May be given several times."))
+                .addOption(DryRunOptions.pluginPathOption())
                 .addOption(Command.valued("config", "FILE", "A server's properties, for its connect.plugin.path."));
     }
 

@@ -1,9 +1,9 @@
 package dev.millrace.cli.command.records;
 
 import dev.millrace.cli.command.Result;
+import dev.millrace.pipeline.Plural;
 import dev.millrace.server.UserError;
 import java.util.List;
-import java.util.Locale;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class Deliveries {
 
     /** @throws UserError with the first failure, and the number of records that the topic has got */
     synchronized Result result(String topic) {
-        String count = String.format(Locale.ROOT, "%,d record%s", acknowledged, acknowledged == 1 ? "" : "s");
+        String count = Plural.of(acknowledged, "record");
         if (failure != null) {
             String sent = acknowledged == 0 ? "none" : count;
             throw new UserError(

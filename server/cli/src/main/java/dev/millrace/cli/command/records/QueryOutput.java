@@ -8,11 +8,11 @@ import dev.millrace.operations.query.LiveQuery;
 import dev.millrace.operations.query.LiveQuery.State;
 import dev.millrace.operations.query.QueryResult;
 import dev.millrace.operations.query.ResultRow;
+import dev.millrace.pipeline.Plural;
 import dev.millrace.server.TerminalText;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,7 +52,7 @@ final class QueryOutput {
         if (!json && !follows) {
             catchUp();
             table(result.rows(Integer.MAX_VALUE)).forEach(this::printLine);
-            printLine(rowCount());
+            printLine(Plural.of(result.count(), "row"));
             return;
         }
         if (!json) {
@@ -126,7 +126,7 @@ final class QueryOutput {
                     count = (rows.size() < result.count()
                                     ? (result.showsNewest() ? "last " : "first ") + rows.size() + " of "
                                     : "")
-                            + rowCount();
+                            + Plural.of(result.count(), "row");
                     nextProgress = Deadline.after(PROGRESS_INTERVAL);
                 }
                 boolean isBehind = state == State.READING && (table.isEmpty() || nextProgress.hasPassed());
@@ -144,10 +144,6 @@ final class QueryOutput {
                 }
             }
         }
-    }
-
-    private String rowCount() {
-        return String.format(Locale.ROOT, "%,d %s", result.count(), result.count() == 1 ? "row" : "rows");
     }
 
     /** Makes the lines one at a time, since the text of all rows may not fit beside them. */

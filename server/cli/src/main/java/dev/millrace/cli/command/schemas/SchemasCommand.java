@@ -26,11 +26,6 @@ abstract class SchemasCommand extends ResultCommand {
     abstract Result run(Invocation invocation, Subjects subjects) throws UsageException;
 
     @Override
-    protected Options ownOptions() {
-        return new Options();
-    }
-
-    @Override
     public final Options options() {
         return super.options().addOption(RegistryOptions.url()).addOption(BrokerOptions.commandConfig());
     }

@@ -3,6 +3,7 @@ package dev.millrace.cli.command.server;
 import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
+import dev.millrace.cli.run.RunOptions;
 import dev.millrace.server.Main;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
@@ -28,8 +29,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class WarmUpCommand extends Command {
 
     private static final int RECORDS = 100;
-    private static final List<String> FREE_PORTS =
-            List.of("listeners=PLAINTEXT://127.0.0.1:0", ServerConfig.HTTP_LISTENERS + "=http://127.0.0.1:0");
 
     public WarmUpCommand() {
         super("warm-up", "FOLDER", "Starts a server with its data in FOLDER, uses it a little, and stops it.");
@@ -53,9 +52,9 @@ public final class WarmUpCommand extends Command {
         }
         String data = invocation.argument().orElseThrow(() -> new UsageException("no FOLDER given"));
         if (invocation.has("pipeline")) {
-            return WarmUpPipeline.run(Path.of(data), FREE_PORTS, invocation.out()) ? 0 : 1;
+            return WarmUpPipeline.run(Path.of(data), invocation.out()) ? 0 : 1;
         }
-        List<String> settings = new ArrayList<>(FREE_PORTS);
+        List<String> settings = new ArrayList<>(RunOptions.FREE_PORTS);
         settings.add("log.dirs=" + data);
         invocation.value("roles").ifPresent(roles -> settings.add(ServerConfig.PROCESS_ROLES + "=" + roles));
         try (MillraceServer server = MillraceServer.start(ServerConfig.load(null, settings))) {

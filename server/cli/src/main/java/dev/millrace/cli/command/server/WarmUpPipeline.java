@@ -39,15 +39,14 @@ final class WarmUpPipeline {
      *
      * @return whether all records have arrived
      */
-    static boolean run(Path folder, List<String> overrides, PrintWriter out)
-            throws IOException, InterruptedException, UsageException {
+    static boolean run(Path folder, PrintWriter out) throws IOException, InterruptedException, UsageException {
         Files.write(Files.createDirectories(folder).resolve("orders.csv"), orders());
         Files.write(folder.resolve("few.csv"), orders().subList(0, FEW_ROWS));
         planCopy(folder.resolve("few.csv"), folder.resolve("copy.db"), out);
-        var first = new PipelineRun(options(folder, "warm-up", overrides), out, false);
-        var export = new PipelineRun(options(folder, "warm-up-export", overrides), out, false);
+        var first = new PipelineRun(options(folder, "warm-up"), out, false);
+        var export = new PipelineRun(options(folder, "warm-up-export"), out, false);
         export.endWith((operations, pipeline) -> verify(operations, pipeline, out));
-        var last = new PipelineRun(options(folder, "warm-up-import", overrides), out, false);
+        var last = new PipelineRun(options(folder, "warm-up-import"), out, false);
         for (PipelineRun run : List.of(first, export, last)) {
             RunReport report = run.run();
             report.lines().forEach(out::println);
@@ -59,12 +58,12 @@ final class WarmUpPipeline {
         return true;
     }
 
-    private static RunOptions options(Path folder, String name, List<String> overrides) throws IOException {
+    private static RunOptions options(Path folder, String name) throws IOException {
         Path file = folder.resolve(name + ".yaml");
         try (InputStream pipeline = requireNonNull(WarmUpPipeline.class.getResourceAsStream(name + ".yaml"))) {
             Files.copy(pipeline, file);
         }
-        return new RunOptions(file, Map.of(), null, null, folder.resolve(name), false, overrides, Set.of());
+        return new RunOptions(file, Map.of(), null, null, folder.resolve(name), false, RunOptions.FREE_PORTS, Set.of());
     }
 
     private static void planCopy(Path from, Path to, PrintWriter out)

@@ -11,7 +11,6 @@ import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;
 import java.util.List;
 import java.util.Objects;
-import org.apache.commons.cli.Options;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +23,6 @@ public final class UsersCommand extends AccountsCommand {
 
     public UsersCommand() {
         super("users", "", "Lists the users that have a password or an ACL, with their roles.");
-    }
-
-    @Override
-    protected Options ownOptions() {
-        return new Options();
     }
 
     @Override
