@@ -257,7 +257,8 @@ final class DataDirectory implements AutoCloseable {
 
     private void wipe() {
         try {
-            deleteBelow(path -> !path.equals(directory) && !path.equals(directory.resolve(MARK)));
+            Path real = directory.toRealPath(); // A walk does not enter a symbolic link.
+            deleteBelow(real, path -> !path.equals(real) && !path.equals(real.resolve(MARK)));
         } catch (IOException e) {
             throw new UserError("the data folder " + directory + " can't be removed: " + reason(e), e);
         }
@@ -269,7 +270,7 @@ final class DataDirectory implements AutoCloseable {
             return;
         }
         try {
-            deleteBelow(path -> true);
+            deleteBelow(directory, path -> true);
             Path above = directory.toAbsolutePath().normalize().getParent();
             while (above != null && !above.equals(lastThere)) {
                 Files.delete(above);
@@ -280,8 +281,8 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private void deleteBelow(Predicate<Path> unwanted) throws IOException {
-        try (var files = Files.walk(directory)) {
+    private static void deleteBelow(Path root, Predicate<Path> unwanted) throws IOException {
+        try (var files = Files.walk(root)) {
             List<Path> deepestFirst =
                     files.filter(unwanted).sorted(Comparator.reverseOrder()).toList();
             for (Path file : deepestFirst) {

@@ -38,6 +38,18 @@ class DataDirectoryTest {
     }
 
     @Test
+    void a_fresh_run_empties_a_folder_behind_a_symbolic_link() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("data"), Files.createDirectory(folder.resolve("disk")));
+        DataDirectory.open(link, false).close();
+        Path left = Files.createDirectories(link.resolve("log/t-0"));
+
+        DataDirectory.open(link, true).close();
+
+        assertThat(left).doesNotExist();
+        assertThat(link).isSymbolicLink();
+    }
+
+    @Test
     void a_fresh_run_removes_what_an_earlier_one_left() throws IOException {
         Path data = folder.resolve("data");
         DataDirectory.open(data, false).close();
