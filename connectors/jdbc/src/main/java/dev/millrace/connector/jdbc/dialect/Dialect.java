@@ -89,6 +89,11 @@ public interface Dialect {
         return (connection, rows) -> false;
     }
 
+    /** Returns the rows of a statement and of a transaction under load, if the default of {@code batch.size} is too small; else 0. */
+    default int batchRows() {
+        return 0;
+    }
+
     /** Opens a connection whose waits are limited. A password moves from the URL, which drivers put into messages, to the properties. */
     Connection connect(Login login) throws SQLException;
 

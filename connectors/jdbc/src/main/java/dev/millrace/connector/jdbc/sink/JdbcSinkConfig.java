@@ -168,12 +168,19 @@ public final class JdbcSinkConfig {
     }
 
     int batchSize() {
-        return settings.getInt(SinkSettings.BATCH_SIZE);
+        return batchRows(settings.getInt(SinkSettings.BATCH_SIZE));
     }
 
     /** Returns the most rows that are gathered for a transaction. */
     int gatheredRowsMax() {
-        return settings.originals().containsKey(SinkSettings.BATCH_SIZE) ? batchSize() : WriteBehind.ROWS_MAX;
+        return batchRows(WriteBehind.ROWS_MAX);
+    }
+
+    private int batchRows(int usual) {
+        boolean isGiven = settings.originals().containsKey(SinkSettings.BATCH_SIZE);
+        return isGiven
+                ? settings.getInt(SinkSettings.BATCH_SIZE)
+                : Math.max(usual, dialect().batchRows());
     }
 
     int maxRetries() {
