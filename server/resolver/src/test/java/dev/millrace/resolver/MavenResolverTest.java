@@ -12,17 +12,21 @@ import com.sun.net.httpserver.HttpServer;
 import dev.millrace.cli.plugin.Coordinates;
 import dev.millrace.cli.plugin.Installer;
 import dev.millrace.cli.plugin.Installer.OtherVersions;
+import dev.millrace.cli.plugin.LibraryCache;
 import dev.millrace.cli.plugin.ListedPlugin;
 import dev.millrace.cli.plugin.PluginFolder;
 import dev.millrace.cli.plugin.PluginList;
 import dev.millrace.cli.plugin.Resolver;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.rows.contract.Library;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -276,5 +280,36 @@ class MavenResolverTest {
             repositories = List.of("http://etl:barley@" + address);
             refusal("p:1").contains("401").doesNotContain("barley");
         }
+    }
+
+    private LibraryCache cacheOn(Path local, Path remote) throws IOException {
+        Files.writeString(settings, """
+                <settings>
+                  <localRepository>%s</localRepository>
+                  <mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>file://%s</url></mirror></mirrors>
+                </settings>""".formatted(local, remote));
+        return new LibraryCache(plugins, new MavenResolver(), settings, progress::add);
+    }
+
+    @Test
+    void a_library_is_fetched_once_from_a_mirror_or_the_local_repository_if_it_has_its_digest(@TempDir Path empty)
+            throws Exception {
+        repository.library("a:1", "");
+        byte[] bytes = Files.readAllBytes(repository.folder().resolve("test/a/1/a-1.jar"));
+        var library = new Library(
+                "test:a:1",
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)),
+                "A");
+        Files.createDirectories(plugins.resolve("unfinished/of-a-killed-process"));
+
+        assertThatThrownBy(() -> cacheOn(empty, empty).fetch(library))
+                .hasMessageContainingAll("a-1.jar", plugins.toString());
+        assertThatThrownBy(() -> cacheOn(empty, repository.folder()).fetch(new Library("test:a:1", "00", "A")))
+                .hasMessageContaining("SHA-256");
+        assertThat(plugins.toFile().list()).containsExactly("lock");
+
+        Files.delete(cacheOn(repository.folder(), empty).fetch(library));
+        Path jar = cacheOn(empty, repository.folder()).fetch(library);
+        assertThat(cacheOn(empty, empty).fetch(library)).isEqualTo(jar).hasBinaryContent(bytes);
     }
 }

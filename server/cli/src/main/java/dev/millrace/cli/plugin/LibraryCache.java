@@ -52,7 +52,7 @@ public record LibraryCache(
             String cause = e instanceof UserError
                     ? e.getMessage()
                     : folder + " can't be written (" + e + "): set MILLRACE_CACHE";
-            throw new IOException(cause + "; or put " + jar.getFileName() + " into " + folder + " by hand", e);
+            throw new IOException(cause + ". Without a network, put " + jar.getFileName() + " into " + folder, e);
         }
     }
 
