@@ -44,6 +44,8 @@ class DuckDbRoundTripTest extends RoundTripSuite {
         new Sample("time_ns", "'23:59:59.999999999'", at("1970-01-01T23:59:59.999Z"), EXACT),
         new Sample("timetz", "'10:00:00+02'", at("1970-01-01T08:00:00Z"), EXACT),
         new Sample("timestamp", "'2024-03-10 02:30:00'", at("2024-03-09T17:30:00Z")),
+        new Sample("timestamp", "'1969-12-31 09:00:00.123456'", at("1969-12-31T00:00:00.123Z"), EXACT),
+        new Sample("timestamp", "'-infinity'", at("0001-01-01T00:00:00Z"), EXACT),
         new Sample("timestamp_s", "'12024-03-10 09:00:00'", at("+12024-03-10T00:00:00Z")),
         new Sample("timestamp_ms", "'1969-12-31 09:00:00.123'", at("1969-12-31T00:00:00.123Z")),
         new Sample("timestamp_ns", "'2024-03-10 09:00:00.123456789'", at("2024-03-10T00:00:00.123Z"), EXACT),

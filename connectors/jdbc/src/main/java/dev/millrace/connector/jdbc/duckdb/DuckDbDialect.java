@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The dialect of DuckDB. Its driver reports no SQLSTATE, so the beginning of a message tells the kind of an error. */
 public final class DuckDbDialect implements Dialect {
-
     /** @param words replace a message that quotes values or lacks the remedy; $0 keeps it */
     private record Known(String pattern, FailureKind kind, String words) {}
 
@@ -89,6 +88,11 @@ public final class DuckDbDialect implements Dialect {
     @Override
     public BulkWriter bulkWriter() {
         return new StagedWriter(this);
+    }
+
+    @Override
+    public int batchRows() {
+        return 50_000; // Each statement costs milliseconds.
     }
 
     @Override

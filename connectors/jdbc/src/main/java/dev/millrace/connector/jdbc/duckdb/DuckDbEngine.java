@@ -54,7 +54,7 @@ final class DuckDbEngine extends Engine {
 
     @Override
     public Found read(Handle handle, TableName table, Omissions omissions) {
-        List<ColumnDefinition> columns = handle.select(columnsQuery(), table.schema(), table.table())
+        var columns = handle.select(columnsQuery(), table.schema(), table.table())
                 .map((row, context) -> column(row, table.table() + "." + text(row, 1), omissions))
                 .list();
         return new Found("", columns, constraints(handle, table));

@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +42,7 @@ final class StagedWriter implements BulkWriter {
         List<String> casts = new ArrayList<>();
         for (int i = 0; i < kinds.length; i++) {
             ColumnType type = target.columns().get(i).type();
-            // A repair deletes rows by the text of their keys.
-            kinds[i] = action == SinkRow.Action.DELETE || DuckDbValues.isText(type) ? Kind.TEXT : type.kind();
+            kinds[i] = needsText(type, rows, i) ? Kind.TEXT : type.kind();
             String staged = kinds[i] == Kind.WHOLE_NUMBER ? "BIGINT" : type.name();
             columns.add("c" + i + " " + (kinds[i] == Kind.TEXT ? "VARCHAR" : staged));
             casts.add("CAST(c" + i + " AS " + type.name() + ")");
@@ -61,6 +61,12 @@ final class StagedWriter implements BulkWriter {
             statement.execute("DROP TABLE millrace_stage");
         }
         return true;
+    }
+
+    /** Infinity is text, and so are the keys by which a repair deletes. */
+    private static boolean needsText(ColumnType type, List<SinkRow> rows, int column) {
+        return (DuckDbValues.isText(type) && !type.name().equals("TIMESTAMP"))
+                || rows.stream().anyMatch(row -> row.values()[column] instanceof String);
     }
 
     /** DuckDB runs ON CONFLICT as a MERGE, which would take any one of a key's rows. */
@@ -90,6 +96,7 @@ final class StagedWriter implements BulkWriter {
                             appender.append(value instanceof Number whole ? (Long) whole.longValue() : null);
                         case FLOAT32 -> appender.append((Float) value);
                         case FLOAT64 -> appender.append((Double) value);
+                        case TIMESTAMP -> appender.append((LocalDateTime) value);
                         case BYTES -> appender.append((byte[]) value);
                         default -> appender.append(value == null ? null : DuckDbValues.text(value));
                     }
@@ -97,6 +104,8 @@ final class StagedWriter implements BulkWriter {
                 appender.endRow();
             }
             appender.flush(); // Closing would hide an error.
+        } catch (ArithmeticException e) {
+            throw new SQLException("a timestamp is beyond the appender's range", e);
         }
     }
 }

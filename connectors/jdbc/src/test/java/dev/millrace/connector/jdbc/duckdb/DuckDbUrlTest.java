@@ -1,0 +1,99 @@
+package dev.millrace.connector.jdbc.duckdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.millrace.connector.jdbc.database.ConnectionConfig;
+import dev.millrace.connector.jdbc.database.Database;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.duckdb.DuckDBDriver;
+import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class DuckDbUrlTest {
+    @TempDir
+    Path folder;
+
+    private Database open(String file) {
+        var settings = Map.of(
+                ConnectionConfig.URL, DuckDbDialect.PREFIX + folder + "/" + file, ConnectionConfig.ATTEMPTS, "1");
+        return Database.connect(
+                new ConnectionConfig(new AbstractConfig(ConnectionConfig.define(new ConfigDef()), settings, false)));
+    }
+
+    @Test
+    void the_fetched_driver_is_the_tested_one() throws Exception {
+        Path jar = Path.of(DuckDBDriver.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        assertThat(jar).hasDigest("SHA-256", DuckDbUrl.DRIVER.sha256());
+        assertThat(DuckDbUrl.DRIVER.coordinates())
+                .endsWith(":" + jar.getParent().getFileName());
+    }
+
+    @Test
+    void a_new_file_has_the_format_of_version_1_and_its_queries_read_no_other_file() throws IOException {
+        Path other = Files.writeString(folder.resolve("other.csv"), "a,b");
+        try (Database database = open("shop.duckdb")) {
+            database.run(handle -> assertThat(handle.select("select tags.storage_version from duckdb_databases()")
+                            .mapTo(String.class)
+                            .list())
+                    .contains("v1.0.0+"));
+            assertThatThrownBy(() -> database.define("from '" + other + "'")).hasMessageContaining("disabled");
+        }
+    }
+
+    @Test
+    void a_missing_file_and_one_of_another_format_are_refused() throws IOException {
+        Files.writeString(folder.resolve("orders.csv"), "a,b");
+        assertThatThrownBy(() -> open("orders.csv")).hasMessageContaining("is no DuckDB database");
+        assertThatThrownBy(() -> open("shop.duckdb" + DuckDbUrl.MUST_EXIST)).hasMessageContaining("there is no file");
+        assertThat(folder.resolve("shop.duckdb")).doesNotExist();
+    }
+
+    @Test
+    void another_process_gets_the_idle_file_and_is_waited_for() throws Exception {
+        try (Database database = open("shop.duckdb")) {
+            Process other = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            getClass().getName(),
+                            folder + "/shop.duckdb")
+                    .start();
+            try {
+                assertThat(other.inputReader().readLine()).isEqualTo("locked");
+                assertThatThrownBy(() -> database.define("create table t (id int)"))
+                        .isInstanceOfSatisfying(JdbiException.class, e -> {
+                            assertThat(database.waitsForFile(e)).isTrue();
+                            assertThat(database.explain(e)).contains("another program has the file", "shop.duckdb");
+                        });
+            } finally {
+                other.destroyForcibly().waitFor();
+            }
+            database.define("create table t (id int)");
+        }
+    }
+
+    /** Locks a file as DuckDB does, until the process ends. */
+    public static void main(String[] arguments) throws IOException {
+        try (FileChannel file = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
+            file.lock();
+            System.out.println("locked");
+            System.in.read();
+        }
+    }
+}
