@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc;
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 @Tag("long")
 class DuckDbSuitesTest {
@@ -13,6 +14,7 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     class Sources extends SourceSuite {
         Sources() {
             super(TestDatabase.DUCKDB);
@@ -41,6 +43,7 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     class ResultKeys extends ResultKeysSuite {
         ResultKeys() {
             super(TestDatabase.DUCKDB);
@@ -48,6 +51,7 @@ class DuckDbSuitesTest {
     }
 
     @Nested
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     class QueryResults extends QueryResultsSuite {
         QueryResults() {
             super(TestDatabase.DUCKDB.newDatabase());

@@ -65,8 +65,10 @@ final class StagedWriter implements BulkWriter {
 
     /** Infinity is text, and so are the keys by which a repair deletes. */
     private static boolean needsText(ColumnType type, List<SinkRow> rows, int column) {
-        return (DuckDbValues.isText(type) && !type.name().equals("TIMESTAMP"))
-                || rows.stream().anyMatch(row -> row.values()[column] instanceof String);
+        if (type.name().equals("TIMESTAMP")) {
+            return rows.stream().anyMatch(row -> row.values()[column] instanceof String);
+        }
+        return DuckDbValues.isText(type) || rows.get(0).action() == SinkRow.Action.DELETE;
     }
 
     /** DuckDB runs ON CONFLICT as a MERGE, which would take any one of a key's rows. */
