@@ -256,7 +256,7 @@ public final class Database implements AutoCloseable {
     }
 
     private <T> T locked(Lock lock, HandleCallback<T, SQLException> work) {
-        if (!config.dialect().losesRowsOfAlteredTables()) {
+        if (!config.dialect().losesRowsOfAlteredTables() && !sharesFile()) {
             return withHandle(work);
         }
         lock.lock();
