@@ -50,6 +50,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
         return own.entrySet().stream()
                 .filter(each -> each.getValue().containsKey(DIGEST))
                 .map(each -> String.valueOf(each.getKey().get(Mirror.PARTITION)))
+                .filter(name -> !name.startsWith("#")) // No topic has that sign, but the connector's own offsets do.
                 .sorted()
                 .toList();
     }

@@ -180,4 +180,13 @@ class ComparisonTest {
         assertThat(round("1=bolt", "nut", "nut")).containsExactly("-#1", "-#0", "1=bolt", "nut", "nut");
         assertThat(round("1=bolt", "nut", "nut")).isEmpty();
     }
+
+    @Test
+    void an_offset_of_the_connector_is_no_topic() {
+        round("1=bolt");
+        offsets.put(new SourceRecord(Map.of(Mirror.PARTITION, "#settings"), Map.of("digest", "a"), null, null, null));
+        offsets.onCommit();
+
+        assertThat(offsets.topics()).containsExactly("t");
+    }
 }
