@@ -166,6 +166,18 @@ class TableTopicsTest extends LogFixture {
     }
 
     @Test
+    void rows_without_a_key_are_not_copied_again_after_a_change_of_the_letter_case() {
+        use(Kind.THREE_PLAIN_TASKS);
+        source.set("poll.interval.ms=-1");
+        sql("create table \"Notes\" (v text)", "insert into \"Notes\" values ('a')");
+        assertThat(read()).hasSize(1);
+
+        sql("alter table \"Notes\" rename to notes");
+        assertThat(read()).isEmpty();
+        assertThat(read()).as("with the topic stored under the new name").isEmpty();
+    }
+
+    @Test
     void no_two_tables_get_topics_with_one_target() {
         create("t", "north_t", "south.t", "\"a b\"");
         assertThat(topicsOf("north_t", "south.t", "\"a b\"")).containsExactly("north_t", "south.t", "a_b");

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
@@ -103,6 +104,10 @@ public final class OffsetFormat {
     /** Returns the partition of one task's rows, counted from 0, in a table that several read. */
     static Map<String, String> sharePartition(QualifiedName table, int task, int taskCount) {
         return with(partitions(table).get(0), "share", task + "/" + taskCount);
+    }
+
+    static Map<String, String> withTable(Map<String, String> partition, TableName table) {
+        return with(partition, TABLE, String.join(".", table.parts()));
     }
 
     static Map<String, Object> completed(long nowMs) {

@@ -19,6 +19,7 @@ import dev.millrace.connector.jdbc.source.scan.SortedRows;
 import dev.millrace.connector.jdbc.source.scan.TimestampWatermark;
 import dev.millrace.connector.jdbc.source.scan.TransactionBarrier;
 import dev.millrace.connector.jdbc.source.scan.Watermark;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
@@ -109,7 +110,10 @@ final class ScanFactory {
         List<Scan> scans = new ArrayList<>();
         boolean hasOffset = false;
         QualifiedName shareable = planner.canBeShared() ? table : null;
-        for (ScanPlan whole : planner.plan(taskStart)) {
+        // Rows without a key would double if a renamed table were read again into its topic.
+        TableName former = table == null || records.factory().hasKeys() ? null : topics.formerName(table);
+        for (ScanPlan planned : planner.plan(taskStart)) {
+            ScanPlan whole = former == null ? planned : planned.renamedFrom(former);
             List<Map<String, String>> partitions = new ArrayList<>(whole.partitions());
             if (shareable != null) {
                 partitions.addAll(TableShare.partitions(shareable));

@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,13 @@ record ScanPlan(
     record Incrementing(boolean keepsRows) implements Kind {}
 
     record ByTimestamp(TimestampColumn column) implements Kind {}
+
+    /** Returns this plan for a table that also takes over the offset of its former name. */
+    ScanPlan renamedFrom(TableName former) {
+        List<Map<String, String>> all = new ArrayList<>(partitions);
+        all.add(OffsetFormat.withTable(partitions.get(0), former));
+        return new ScanPlan(kind, all, key, filter, initial);
+    }
 
     /** @param columns those that offsets keep */
     OffsetFormat offsetFormat(List<String> columns) {

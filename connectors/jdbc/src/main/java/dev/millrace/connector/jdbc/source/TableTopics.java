@@ -102,6 +102,16 @@ final class TableTopics {
                 table == null ? List.of() : lostKey(table, relation));
     }
 
+    /** Returns the name that a table had before a change of its letter case; null without such a change. */
+    @Nullable
+    TableName formerName(QualifiedName table) {
+        Form form = formOf(table);
+        TableName first = form == null
+                ? table.name()
+                : Objects.requireNonNull(claim(table, form)).first();
+        return !first.equals(table.name()) && differInCaseOnly(first, table.name()) ? first : null;
+    }
+
     private List<String> lostKey(QualifiedName table, Relation relation) {
         Form form = Objects.requireNonNullElse(formOf(table), Form.PLAIN);
         TopicClaim claim = claim(table, form);
