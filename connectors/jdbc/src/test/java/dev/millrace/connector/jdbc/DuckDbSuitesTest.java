@@ -1,7 +1,20 @@
 package dev.millrace.connector.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.type.LogicalType;
+import java.math.BigDecimal;
+import java.util.List;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.header.ConnectHeaders;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @Tag("long")
@@ -33,12 +46,47 @@ class DuckDbSuitesTest {
         Mirrors() {
             super(TestDatabase.DUCKDB);
         }
+
+        @Test
+        void changes_find_their_rows_after_a_column_of_decimals_has_become_text() throws ValueException {
+            for (String number : List.of("0", "100", "2.50", "7.0")) {
+                change(number, false);
+            }
+            write();
+
+            for (String number : List.of("0.33333333333333333333", "0", "100", "2.50")) {
+                change(number, false);
+            }
+            change("7.0", true);
+            write();
+
+            assertThat(rows("select id from t")).containsExactlyInAnyOrder("0", "100", "2.5", "0.33333333333333333333");
+        }
+
+        private void change(String number, boolean deletes) throws ValueException {
+            Schema decimal =
+                    ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
+            Schema schema = SchemaBuilder.struct().field("id", decimal).build();
+            Struct row = new Struct(schema).put("id", ConnectValues.toConnect(decimal, new BigDecimal(number)));
+            copy.add("t", schema, row, deletes ? null : schema, deletes ? null : row, new ConnectHeaders());
+        }
     }
 
     @Nested
     class Copies extends DescribedCopySuite {
         Copies() {
             super(TestDatabase.DUCKDB);
+        }
+
+        @Test
+        void another_database_gets_the_defaults_of_booleans() {
+            try (var toH2 = new Copy(TestDatabase.DUCKDB.newDatabase(), TestDatabase.H2.newDatabase())) {
+                toH2.from.execute("create table T (A boolean default true, B boolean default false)");
+                toH2.run();
+
+                toH2.to.execute("insert into T default values");
+                assertThat(Copy.texts(toH2.to, "select * from T")).containsExactly("TRUE FALSE");
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
+import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The column types of one kind of database: their declarations, and the values that its driver gives and takes for them. */
@@ -121,6 +123,11 @@ public interface SqlTypes {
     /** Returns whether a JSON column would change a number of this document. */
     default boolean roundsNumbersIn(String document) {
         return false;
+    }
+
+    /** Returns a decimal of a field in the form whose text a text column gets. */
+    default BigDecimal forText(BigDecimal number, @Nullable Schema field) {
+        return number;
     }
 
     default boolean keepsNegativeZero() {

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -67,6 +68,7 @@ final class DuckDbEngine extends Engine {
             omissions.add(isGenerated ? "expression of generated column" : "type of", place);
         }
         String value = isGenerated || text(row, 8).equals("NULL") ? "" : text(row, 8);
+        value = value.replace("CAST('t' AS BOOLEAN)", "true").replace("CAST('f' AS BOOLEAN)", "false");
         return new ColumnDefinition(text(row, 1), type, 0, "", !row.getBoolean(3), value, "", null, List.of());
     }
 
@@ -137,6 +139,13 @@ final class DuckDbEngine extends Engine {
         String present = column.type().name();
         String script = rebuild(handle, table, column.name(), present, type);
         execute(handle, script == null ? alter(table, column.name()) + " SET DATA TYPE " + type : script);
+        // The zeros are only the column's padding, and would keep later changes from finding their rows.
+        if (present.startsWith("DECIMAL")
+                && column.type().scale() >= ColumnType.UNDECLARED_SCALE
+                && type.equals("VARCHAR")) {
+            String trim = "UPDATE %s SET %2$s = rtrim(rtrim(%2$s, '0'), '.')";
+            execute(handle, trim.formatted(dialect.quote(table), dialect.quote(column.name())));
+        }
     }
 
     @Override

@@ -181,7 +181,10 @@ final class ColumnValues {
             case FLOAT32 -> signed(Numbers.toFloat32(number(column, value)));
             case FLOAT64 -> signed(Numbers.toFloat64(number(column, value)));
             case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
-            case TEXT, PADDED_TEXT -> value instanceof Boolean && schema != null ? value : text(column, value);
+            case TEXT, PADDED_TEXT ->
+                value instanceof Boolean && schema != null
+                        ? value
+                        : text(column, value instanceof BigDecimal number ? types.forText(number, schema) : value);
             case BYTES, PADDED_BYTES -> bytes(column, value);
             case BITS -> bits(column, value);
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
