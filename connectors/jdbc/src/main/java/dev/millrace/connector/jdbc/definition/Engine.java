@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.definition;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.Column;
+import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -414,6 +415,16 @@ public abstract class Engine {
         execute(handle, alter(table, column.name()) + " SET DATA TYPE " + type);
     }
 
+    /** Removes the padding of decimals of any scale if their new type is text. It would keep later changes from finding their rows. */
+    protected void trimZeros(Handle handle, TableName table, TableColumn column, String type) {
+        ColumnType former = column.type();
+        boolean isPadded = former.kind() == ColumnType.Kind.DECIMAL && former.scale() >= ColumnType.UNDECLARED_SCALE;
+        if (isPadded && dialect.types().existing(type).isText()) {
+            String trim = "UPDATE %s SET %2$s = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM %2$s))";
+            execute(handle, trim.formatted(dialect.quote(table), dialect.quote(column.name())));
+        }
+    }
+
     /** Returns a statement that removes NOT NULL from a column. */
     public String allowNull(Handle handle, TableName table, String column) {
         return alter(table, column) + " DROP NOT NULL";
@@ -451,6 +462,14 @@ public abstract class Engine {
 
     protected static String text(ResultSet row, int column) throws SQLException {
         return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    /** Returns the contents of a statement's parentheses. */
+    protected List<String> lists(String sql) {
+        return SqlTokens.of(sql, syntax).stream()
+                .filter(SqlTokens.Token::isGroup)
+                .map(SqlTokens.Token::inside)
+                .toList();
     }
 
     /** Returns the names in a list of columns; none if it has an expression. A prefix's length and an order are ignored. */

@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.ValueException;
-import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The column types of one kind of database: their declarations, and the values that its driver gives and takes for them. */
@@ -125,9 +123,9 @@ public interface SqlTypes {
         return false;
     }
 
-    /** Returns a decimal of a field in the form whose text a text column gets. */
-    default BigDecimal forText(BigDecimal number, @Nullable Schema field) {
-        return number;
+    /** Returns whether text columns get decimals of any scale without trailing zeros, so that 2.50 finds its row after its column has become text. */
+    default boolean trimsDecimalText() {
+        return false;
     }
 
     default boolean keepsNegativeZero() {

@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -88,14 +87,6 @@ final class DuckDbEngine extends Engine {
         return new Constraint(kind, text(row, 2), plainColumns(lists.get(0)), "", parent);
     }
 
-    /** Returns the contents of a statement's parentheses. */
-    private static List<String> lists(String sql) {
-        return SqlTokens.of(sql, SYNTAX).stream()
-                .filter(Token::isGroup)
-                .map(Token::inside)
-                .toList();
-    }
-
     /** The driver's metadata has no columns of indexes. */
     @Override
     public Map<String, Set<String>> indexes(Handle handle, TableName table) {
@@ -139,13 +130,7 @@ final class DuckDbEngine extends Engine {
         String present = column.type().name();
         String script = rebuild(handle, table, column.name(), present, type);
         execute(handle, script == null ? alter(table, column.name()) + " SET DATA TYPE " + type : script);
-        // The zeros are only the column's padding, and would keep later changes from finding their rows.
-        if (present.startsWith("DECIMAL")
-                && column.type().scale() >= ColumnType.UNDECLARED_SCALE
-                && type.equals("VARCHAR")) {
-            String trim = "UPDATE %s SET %2$s = rtrim(rtrim(%2$s, '0'), '.')";
-            execute(handle, trim.formatted(dialect.quote(table), dialect.quote(column.name())));
-        }
+        trimZeros(handle, table, column, type);
     }
 
     @Override

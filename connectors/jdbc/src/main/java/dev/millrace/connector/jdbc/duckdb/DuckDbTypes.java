@@ -12,7 +12,6 @@ import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
-import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -23,7 +22,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The types of DuckDB. A list of plain values is an array, and any other nested value travels as a JSON document. */
@@ -165,12 +163,9 @@ final class DuckDbTypes implements SqlTypes {
         return DOCUMENT.matcher(type).matches();
     }
 
-    /** A column for decimals of any scale may have become text. It had not kept 2.50 apart from 2.5, so both must find the same row. */
     @Override
-    public BigDecimal forText(BigDecimal number, @Nullable Schema field) {
-        boolean hasAnyScale = number.scale() >= ColumnType.UNDECLARED_SCALE
-                || ConnectTypes.logicalType(field) == LogicalType.VARIABLE_SCALE_DECIMAL;
-        return hasAnyScale ? number.stripTrailingZeros() : number;
+    public boolean trimsDecimalText() {
+        return true;
     }
 
     @Override

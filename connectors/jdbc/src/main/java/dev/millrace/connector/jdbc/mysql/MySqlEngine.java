@@ -5,7 +5,6 @@ import dev.millrace.connector.jdbc.definition.Omissions;
 import dev.millrace.connector.jdbc.definition.SqlTokens;
 import dev.millrace.connector.jdbc.definition.SqlTokens.Token;
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
@@ -394,10 +393,8 @@ final class MySqlEngine extends Engine {
         String rest =
                 joined(clauses, "NOT", "NULL", "DEFAULT", "ON", "AUTO_INCREMENT", "INVISIBLE", "COMMENT", "CHECK");
         execute(handle, String.join(" ", "ALTER TABLE", dialect.quote(table), "MODIFY", name, type, collation, rest));
-        if (column.type().name().equals(ANY_SCALE)
-                && dialect.types().existing(type).kind() == ColumnType.Kind.TEXT) {
-            String trimmed = "TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM " + name + "))";
-            execute(handle, "UPDATE " + dialect.quote(table) + " SET " + name + " = " + trimmed);
+        if (column.type().name().equals(ANY_SCALE)) {
+            trimZeros(handle, table, column, type);
         }
     }
 

@@ -105,10 +105,8 @@ final class TableTopics {
     /** Returns the name that a table had before a change of its letter case; null without such a change. */
     @Nullable
     TableName formerName(QualifiedName table) {
-        Form form = formOf(table);
-        TableName first = form == null
-                ? table.name()
-                : Objects.requireNonNull(claim(table, form)).first();
+        TopicClaim claim = claim(table, Objects.requireNonNullElse(formOf(table), Form.PLAIN));
+        TableName first = claim == null ? table.name() : claim.first();
         return !first.equals(table.name()) && differInCaseOnly(first, table.name()) ? first : null;
     }
 

@@ -182,9 +182,7 @@ final class ColumnValues {
             case FLOAT64 -> signed(Numbers.toFloat64(number(column, value)));
             case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
             case TEXT, PADDED_TEXT ->
-                value instanceof Boolean && schema != null
-                        ? value
-                        : text(column, value instanceof BigDecimal number ? types.forText(number, schema) : value);
+                value instanceof Boolean && schema != null ? value : text(column, trimmed(schema, value));
             case BYTES, PADDED_BYTES -> bytes(column, value);
             case BITS -> bits(column, value);
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
@@ -202,6 +200,14 @@ final class ColumnValues {
                         : value;
             case OTHER -> value instanceof byte[] || value instanceof Boolean ? value : text(value);
         };
+    }
+
+    private Object trimmed(@Nullable Schema schema, Object value) {
+        if (!(value instanceof BigDecimal number) || !types.trimsDecimalText()) {
+            return value;
+        }
+        boolean isVariable = ConnectTypes.logicalType(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;
+        return isVariable || number.scale() >= ColumnType.UNDECLARED_SCALE ? number.stripTrailingZeros() : number;
     }
 
     /** Refuses the text of a code, such as 01067, +4930 or 12e3. */
