@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Text;
@@ -14,7 +15,9 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -46,8 +49,8 @@ public final class Database implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
-    /** Keeps the tasks of this worker from writing while one defines a table, where the database does not. */
-    private static final ReadWriteLock DEFINITIONS = new ReentrantReadWriteLock();
+    /** Keeps the tasks of this worker from writing to a database while one defines a table there, where the database does not. */
+    private static final Map<String, ReadWriteLock> DEFINITIONS = new ConcurrentHashMap<>();
 
     private static final long LOAD_GAP_MS_MAX = 1_000;
     private static final int DEFINITION_MS_MAX = (int) TimeUnit.HOURS.toMillis(12);
@@ -57,6 +60,7 @@ public final class Database implements AutoCloseable {
     private final DatabaseThread thread;
     private final KeptConnection connection;
     private final Jdbi jdbi;
+    private final ReadWriteLock definitions;
     private final @Nullable String limits;
     private final long releaseAfterMs;
     private volatile boolean isLoading;
@@ -68,6 +72,11 @@ public final class Database implements AutoCloseable {
         this.connection = new KeptConnection(config, idleTimeoutMs);
         this.limits = config.dialect().limitTransaction(idleTimeoutMs);
         this.releaseAfterMs = config.dialect().releaseAfterMs(config.url());
+        // The URL of a file has many spellings, so all embedded databases of a kind share a lock.
+        String place = config.dialect().traits(config.url()).contains(Trait.IN_PROCESS)
+                ? config.dialect().name()
+                : config.url().split("[?;]", 2)[0];
+        this.definitions = DEFINITIONS.computeIfAbsent(place, any -> new ReentrantReadWriteLock());
         this.jdbi = Jdbi.create(connection);
         jdbi.getConfig(SqlStatements.class).setSqlParser(new PositionalSql());
         jdbi.setTemplateEngine(new NoTemplateEngine()); // The default loads a lexer, and takes <name> for a variable.
@@ -178,7 +187,7 @@ public final class Database implements AutoCloseable {
 
     /** Starts a {@link #transaction} and returns at once. All later work waits for its end. */
     public Running startTransaction(HandleConsumer<SQLException> work) {
-        return start(DEFINITIONS.readLock(), work);
+        return start(definitions.readLock(), work);
     }
 
     /** Runs work in a transaction whose waits are limited, within a {@link #call}. */
@@ -203,12 +212,12 @@ public final class Database implements AutoCloseable {
 
     /** Reads definitions of tables while no task changes one. H2 would show a table's columns without their types. */
     <T> T describe(HandleCallback<T, SQLException> work) {
-        return thread.call(() -> locked(DEFINITIONS.readLock(), work));
+        return thread.call(() -> locked(definitions.readLock(), work));
     }
 
     /** Runs a statement that creates or alters a table. */
     public void define(String sql) {
-        start(DEFINITIONS.writeLock(), handle -> handle.execute(sql)).await();
+        start(definitions.writeLock(), handle -> handle.execute(sql)).await();
     }
 
     /** Runs a statement that defines something. Another task may do the same at the same time, and then only one succeeds. */
@@ -224,7 +233,7 @@ public final class Database implements AutoCloseable {
 
     /** Runs a transaction that defines something. It may read all rows of a table, so its silence is no outage. */
     public void defineAll(HandleConsumer<SQLException> work) {
-        start(DEFINITIONS.writeLock(), handle -> runLong(handle, work)).await();
+        start(definitions.writeLock(), handle -> runLong(handle, work)).await();
     }
 
     private void runLong(Handle handle, HandleConsumer<SQLException> work) throws SQLException {
