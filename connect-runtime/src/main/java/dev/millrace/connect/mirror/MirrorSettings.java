@@ -1,5 +1,8 @@
 package dev.millrace.connect.mirror;
 
+import org.apache.kafka.connect.source.SourceTask;
+import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.problem.Code;
@@ -44,6 +47,13 @@ public final class MirrorSettings {
         if (!commitsEachPoll) {
             throw new ConnectException(
                     "A mirror needs transactions: set exactly.once.source.support=enabled on the workers, and remove transaction.boundary");
+        }
+    }
+
+    /** Refuses the plugin of an earlier release, whose task would follow its log while the worker waits for the end of its rows. */
+    public static void requireContract(SourceEnd end, SourceTask task, String location) {
+        if (end.takes("mirror") && !(task instanceof TableSourceTask)) {
+            throw Code.OTHER.error("The plugin in {} is too old for a mirror: remove it", location);
         }
     }
 }

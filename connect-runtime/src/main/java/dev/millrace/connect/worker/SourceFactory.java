@@ -113,6 +113,8 @@ record SourceFactory(
         Duration closeTimeout = Duration.ofMillis(config.taskShutdownTimeoutMs());
         thread.counters().declareRemaining(instance::remainingRows);
         if (Mirror.isEnabled(connectorConfig)) {
+            String location = plugins.connector(connectorConfig).location();
+            MirrorSettings.requireContract(plugins.source(connectorConfig), task, location);
             MirrorSettings.requireFitting(
                     connectorConfig, exactlyOnce && boundary(connectorConfig) instanceof TransactionBoundary.Poll);
             var delivery = new ExactlyOnceDelivery(
