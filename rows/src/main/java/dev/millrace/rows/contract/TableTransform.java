@@ -16,4 +16,9 @@ public interface TableTransform<R extends ConnectRecord<R>> extends Transformati
     default boolean isFilter() {
         return false;
     }
+
+    /** Returns whether each record stays in its topic. The worker asks a configured instance. */
+    default boolean keepsTopics() {
+        return true;
+    }
 }

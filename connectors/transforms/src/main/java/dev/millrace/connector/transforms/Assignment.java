@@ -64,6 +64,10 @@ final class Assignment {
         }
     }
 
+    boolean setsTopic() {
+        return target.root().equals("topic");
+    }
+
     /** Returns a record with the schemas that {@link #apply} gives; null if only the values tell them. */
     <R extends ConnectRecord<R>> @Nullable R describe(R given, boolean sqlRules) {
         Schema rows = given.valueSchema();

@@ -72,6 +72,11 @@ public final class ExpressionMapping<R extends ConnectRecord<R>> extends RecordP
         return map(madeUp, true);
     }
 
+    @Override
+    public boolean keepsTopics() {
+        return assignments.stream().noneMatch(Assignment::setsTopic);
+    }
+
     private @Nullable R map(R record, boolean schemasOnly) {
         R current = record;
         for (int i = 0; current != null && i < assignments.size(); i++) {

@@ -57,6 +57,11 @@ public final class TargetName<R extends ConnectRecord<R>> extends RecordPlugin i
                 record.headers());
     }
 
+    @Override
+    public boolean keepsTopics() {
+        return false;
+    }
+
     private String add(String topic) {
         String target = SPECIAL.matcher(prefix.matcher(topic).replaceFirst("")).replaceAll("_");
         String other = topicsByTarget.putIfAbsent(target.toLowerCase(Locale.ROOT), topic);

@@ -35,6 +35,17 @@ class ExpressionMappingTest {
     }
 
     @Test
+    void tells_whether_records_stay_in_their_topics() {
+        var mapping = new ExpressionMapping<SourceRecord>();
+
+        mapping.configure(Map.of("set", "value.topic = topic"));
+        assertThat(mapping.keepsTopics()).isTrue();
+
+        mapping.configure(Map.of("set", "value.a = 1; topic = 'other'"));
+        assertThat(mapping.keepsTopics()).isFalse();
+    }
+
+    @Test
     void keeps_all_types_through_an_expression() {
         assertThat(order("value = true ? value : value")).isEqualTo(Orders.order());
         assertThat(order("value.id = value.id + 0; value.items = value.items.filter(item, true)"))

@@ -1,5 +1,9 @@
 package dev.millrace.pipeline.operate.reload;
 
+import dev.millrace.connect.worker.RunningWorker;
+import org.apache.kafka.connect.source.SourceRecord;
+import dev.millrace.rows.contract.TableTransform;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -34,7 +38,6 @@ final class SourceTables {
     final DeployedPart source;
     final Set<String> keyless = new HashSet<>();
     private final SourceEnd end;
-    private final String prefix;
     private final List<ConnectorOffsets.Entry> offsets;
     private final Set<String> topics;
 
@@ -51,7 +54,6 @@ final class SourceTables {
         this.source = source;
         this.end = worker.worker().plugins().source(source.config());
         Set<Trait> traits = end.traits(source.config());
-        this.prefix = source.config().getOrDefault("topic.prefix", "").strip();
         this.offsets = worker.offsets(source.connector()).offsets();
         this.topics = new TreeSet<>(source.wiring().outputs());
         List<Table> described = worker.tableCheck().describe(source.config());
@@ -75,7 +77,7 @@ final class SourceTables {
                 ofTables.put(table.name(), table.topic());
             }
         }
-        if (!hasForeignTransforms() || topics.containsAll(present)) {
+        if (topics.containsAll(present) || keepsTopics(worker.worker(), source.config())) {
             topics.retainAll(present);
             topics.addAll(present);
             return;
@@ -114,12 +116,11 @@ final class SourceTables {
         }
     }
 
-    /** Millrace's own transforms, such as those of {@code where} and {@code select}, keep the topic. */
-    private boolean hasForeignTransforms() {
-        return ConnectorDefinition.list(source.config().get("transforms")).stream()
-                .anyMatch(alias -> !source.config()
-                        .getOrDefault("transforms." + alias + ".type", "")
-                        .startsWith("dev.millrace.connector.transforms."));
+    private static boolean keepsTopics(RunningWorker worker, Map<String, String> config) {
+        try (var chain = worker.plugins().<SourceRecord>transformations(worker.secrets().resolve(config))) {
+            return chain.links().stream()
+                    .allMatch(link -> link.transformation() instanceof TableTransform<?> own && own.keepsTopics());
+        }
     }
 
     Set<String> topics() {
@@ -129,9 +130,11 @@ final class SourceTables {
     /** Returns the topics by all their names: as a topic, a table, an index or one of their files. */
     Map<String, String> names() {
         Map<String, String> names = new TreeMap<>(ofTables);
+        List<Topics> declared = end.topics(source.config());
+        String prefix = declared.isEmpty() ? "" : declared.get(0).prefix();
         for (String topic : topics) {
             names.put(topic, topic);
-            names.put(topic.startsWith(prefix) ? topic.substring(prefix.length()) : topic, topic);
+            names.put(topic.replaceFirst("^" + prefix, ""), topic);
         }
         ofTables.forEach((table, topic) -> names.putIfAbsent(table.substring(table.indexOf('.') + 1), topic));
         if (topics.size() == 1) {
