@@ -126,7 +126,7 @@ public final class Plugins implements Closeable {
                 }
             });
             nameAliases();
-            addStandIns();
+            serviceLoaders().forEach(plugin -> addStandIns(StandIns.declaredBy(plugin)));
             isSearched = true;
         }
         return this;
@@ -300,8 +300,8 @@ public final class Plugins implements Closeable {
     }
 
     /** Stand-ins have no aliases, so they change the meaning of no short name. */
-    private void addStandIns() {
-        byClassName.forEach((type, plugins) -> StandIns.CLASS_NAMES.forEach((name, standInName) -> {
+    private void addStandIns(Map<String, String> declared) {
+        byClassName.forEach((type, plugins) -> declared.forEach((name, standInName) -> {
             Plugin standIn = plugins.get(standInName);
             if (standIn != null && find(type, name) == null) {
                 plugins.put(name, standIn.asStandIn(name));

@@ -1,27 +1,33 @@
 package dev.millrace.connect.plugin;
 
+import org.slf4j.LoggerFactory;
+import java.io.IOException;
+import java.util.Properties;
+import org.apache.kafka.common.utils.Utils;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the plugins that run under the class names of Confluent's, where those are not installed. */
+/** Finds the plugins that run under the class names of Confluent's, where those are not installed. */
 public final class StandIns {
 
-    /** By Confluent's class name. Each stand-in has the settings and defaults of that class. */
-    static final Map<String, String> CLASS_NAMES = Map.of(
-            "io.confluent.connect.avro.AvroConverter",
-            "dev.millrace.schemas.converter.AvroConverter",
-            "io.confluent.connect.jdbc.JdbcSourceConnector",
-            "dev.millrace.connector.jdbc.confluent.ConfluentJdbcSourceConnector",
-            "io.confluent.connect.jdbc.JdbcSinkConnector",
-            "dev.millrace.connector.jdbc.confluent.ConfluentJdbcSinkConnector",
-            "io.confluent.connect.elasticsearch.ElasticsearchSinkConnector",
-            "dev.millrace.connector.elasticsearch.confluent.ConfluentElasticsearchSinkConnector",
-            "io.confluent.connect.s3.S3SinkConnector",
-            "dev.millrace.connector.files.confluent.ConfluentS3SinkConnector");
+    private static final String FILE = "META-INF/millrace/stand-ins.properties";
 
     private StandIns() {}
+
+    /** Returns the stand-ins that a plugin declares, by Confluent's class name. Each has the settings and defaults of that class. */
+    static Map<String, String> declaredBy(ClassLoader plugin) {
+        var names = new Properties();
+        plugin.resources(FILE).forEach(file -> {
+            try (var lines = file.openStream()) {
+                names.load(lines);
+            } catch (IOException | IllegalArgumentException e) {
+                LoggerFactory.getLogger(StandIns.class).warn("{} is left out. error={}", file, e.toString());
+            }
+        });
+        return Utils.propsToStringMap(names);
+    }
 
     /** Returns the one line for the user about the stand-ins among a connector's plugins; empty if there are none. */
     public static Optional<String> notice(Collection<Plugin> plugins) {

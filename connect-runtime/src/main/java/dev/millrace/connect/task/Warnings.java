@@ -23,7 +23,7 @@ public final class Warnings {
 
     private static final int LENGTH_MAX = 500;
 
-    /** Our own warnings are written for users, and may be lists. */
+    /** A warning with a code is written for users, and may be a list. */
     private static final int OWN_LENGTH_MAX = 4_000;
 
     /** A shorter message of an error may be part of any text. */
@@ -37,10 +37,14 @@ public final class Warnings {
 
     /** Adds a warning, whose text has no secrets. */
     public void add(String logger, Problem warning, @Nullable Throwable thrown) {
-        int lengthMax = logger.startsWith("dev.millrace.connector.") ? OWN_LENGTH_MAX : LENGTH_MAX;
-        Problem kept = warning.edit(text -> text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text);
+        Problem kept = warning.edit(text -> cut(text, warning.code() == Code.OTHER ? LENGTH_MAX : OWN_LENGTH_MAX));
         boolean ofOutage = warning.code().isTransient() || (thrown != null && Outages.explain(thrown));
-        add(kept.toString(), new Entry(kept.asWarning(), logger, ofOutage));
+        // A raised warning comes again as a line of the log, without its code.
+        add(cut(warning.toString(), LENGTH_MAX), new Entry(kept.asWarning(), logger, ofOutage));
+    }
+
+    private static String cut(String text, int lengthMax) {
+        return text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text;
     }
 
     private synchronized void add(String text, Entry entry) {
@@ -60,7 +64,7 @@ public final class Warnings {
     /** Adds some warnings of another run. */
     public void addAll(Warnings other, Predicate<String> wanted) {
         Map<String, Entry> added = other.copy();
-        added.keySet().removeIf(wanted.negate());
+        added.values().removeIf(entry -> !wanted.test(entry.problem().toString()));
         added.forEach(this::add);
     }
 

@@ -15,6 +15,16 @@ class WarningsTest {
     private final Warnings warnings = new Warnings();
 
     @Test
+    void keeps_a_long_warning_with_a_code_whole_and_once() {
+        String list = "table, ".repeat(200);
+
+        warnings.add("a", Problem.of(Code.LEFT_OUT, list), null);
+        add("a", list, null);
+
+        assertThat(lines()).containsExactly(list);
+    }
+
+    @Test
     void keeps_each_text_once() {
         add("a", "first", null);
         add("b", "second", null);

@@ -81,13 +81,11 @@ public abstract class SourceEnd extends ConnectorEnd {
     }
 
     /**
-     * Returns the beginnings of the settings that select the rows, by default those that are usual among connectors. Targets store a checksum
-     * of their values. Other settings, such as the pause between polls, may differ between a run and its deployment.
+     * Returns the beginnings of the settings that select the rows. Targets store a checksum of their values. Other settings, such as the
+     * pause between polls, may differ between a run and its deployment.
      */
     public List<String> selection() {
-        return List.of(("connection.url connection.user catalog.pattern schema.pattern table.patterns table.whitelist"
-                        + " table.include.list query index.names input.path input.file.pattern")
-                .split(" "));
+        return List.of(urlSetting());
     }
 
     /** Returns the file on a disk or in a bucket that an offset lies in. */

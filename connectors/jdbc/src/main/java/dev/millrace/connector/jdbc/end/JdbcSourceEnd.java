@@ -142,6 +142,11 @@ public final class JdbcSourceEnd extends SourceEnd {
     }
 
     @Override
+    public List<String> selection() {
+        return List.of("connection.url", "connection.user", "catalog.pattern", "schema.pattern", "table.patterns", "table.whitelist", "table.include.list", "query");
+    }
+
+    @Override
     public RecordKeys recordKeys(Map<String, String> config) {
         return (text(config, SourceSettings.PK_FIELDS).isEmpty() ? RecordKeys.PRIMARY : RecordKeys.OPTIONAL)
                 .after(config);

@@ -119,6 +119,11 @@ public abstract class FileSourceEnd extends SourceEnd {
     }
 
     @Override
+    public List<String> selection() {
+        return List.of(FileSettings.INPUT_PATH, FileSettings.INPUT_FILE_PATTERN);
+    }
+
+    @Override
     public RecordKeys recordKeys(Map<String, String> config) {
         boolean named = keys().keySet().stream()
                 .anyMatch(setting -> "key".equals(keys().get(setting))
