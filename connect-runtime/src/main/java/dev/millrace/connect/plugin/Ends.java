@@ -1,5 +1,6 @@
 package dev.millrace.connect.plugin;
 
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
@@ -105,7 +106,7 @@ public final class Ends {
     }
 
     /** See {@link EndType#correction}. */
-    public Optional<String> correction(String location) {
+    public Optional<Text> correction(String location) {
         return types().flatMap(type -> type.correction(location).stream()).findFirst();
     }
 

@@ -95,7 +95,7 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
         String prefixes = oneOf(withUrls.stream().flatMap(type -> type.urlPrefixes().stream()));
         throw place.error(ends.correction(url)
                 .filter(any -> url.contains(":"))
-                .orElse("does not begin with " + prefixes + " as a URL does: correct it, or write path: for a file"));
+                .orElse(Text.of("does not begin with " + prefixes + " as a URL does: correct it, or write path: for a file")));
     }
 
     private String ofSuffix(List<EndType> types, String location, Place place) {
@@ -109,7 +109,6 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
                 ? "install a plugin for such files"
                 : Text.format("add {type:} {}", oneOf(types.stream().map(EndType::name)));
         throw place.error(ends.correction(location)
-                .map(Text::of)
                 .orElse(Text.format(
                         "no type is known for {}: {}", suffix.isEmpty() ? "a folder" : "." + suffix, remedy)));
     }

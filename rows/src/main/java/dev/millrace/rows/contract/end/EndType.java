@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract.end;
 
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ public class EndType {
     }
 
     /** Returns the cause and the remedy for a path or URL that no type takes, and whose author may have meant this one. */
-    public Optional<String> correction(String location) {
+    public Optional<Text> correction(String location) {
         return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.end;
 
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
@@ -102,7 +103,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
 
     /** Other programs write URLs without jdbc:, and may shorten the scheme, as in postgres://. */
     @Override
-    public Optional<String> correction(String location) {
+    public Optional<Text> correction(String location) {
         String start = "jdbc:" + location.split(":", 2)[0].toLowerCase(Locale.ROOT);
         return Dialects.all().stream()
                 .flatMap(dialect -> dialect.urlPrefixes().stream())
@@ -110,7 +111,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
                 .findFirst()
                 .map(prefix -> "is no JDBC URL: write " + prefix
                         + (fileUrl(prefix + "FILE").isPresent() ? "FILE" : "//HOST/DATABASE?user=NAME&password=SECRET"))
-                .or(() -> fileUrl(location).map(url -> "is a database: write url: \"" + url + "\" in place of path:"));
+                .or(() -> fileUrl(location).map(url -> "is a database: write url: \"" + url + "\" in place of path:")).map(Text::of);
     }
 
     /** A database that locks its file is one instance in this process, and must be opened with its dialect's settings. */
