@@ -1,5 +1,6 @@
 package dev.millrace.connect.access;
 
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.ProblemException;
@@ -51,7 +52,6 @@ public final class MissingAclException extends ProblemException {
         }
     }
 
-    private static final int CAUSES_MAX = 32;
 
     private MissingAclException(String message, @Nullable Throwable cause) {
         super(Problem.of(Code.ACCESS_DENIED, message), cause);
@@ -75,8 +75,7 @@ public final class MissingAclException extends ProblemException {
     }
 
     private static Optional<AuthorizationException> refusal(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
+        return Causes.of(failure)
                 .takeWhile(cause -> !(cause instanceof MissingAclException))
                 .filter(AuthorizationException.class::isInstance)
                 .map(AuthorizationException.class::cast)

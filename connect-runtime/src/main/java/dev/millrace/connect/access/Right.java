@@ -47,7 +47,8 @@ public record Right(AclOperation operation, ResourceType type, String name) {
         return operationWord() + " on " + (type == ResourceType.CLUSTER ? "the cluster" : typeWord() + " " + name);
     }
 
-    private static String word(Enum<?> constant) {
+    /** Returns one of Kafka's constants as on the command line, such as {@code describe-configs}. */
+    public static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.Causes;
 import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Words the failures of tasks: one line with the thing, the cause and the remedy. */
 public final class Failures {
 
-    private static final int CAUSES_MAX = 32;
     private static final String TEXT_FORMAT = "org.apache.kafka.connect.storage.StringConverter for plain text";
 
     /** The start of a message that an exception has taken from its cause. */
@@ -40,13 +40,9 @@ public final class Failures {
 
     private Failures() {}
 
-    static Stream<Throwable> causes(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX);
-    }
-
     /** Returns the error of a full heap among the causes. */
     public static Optional<Throwable> outOfMemory(Throwable error) {
-        return causes(error).filter(OutOfMemoryError.class::isInstance).findFirst();
+        return Causes.of(error).filter(OutOfMemoryError.class::isInstance).findFirst();
     }
 
     /** Fails the task for a full heap. Plugins and drivers wrap that error in others, which would be retried or tolerated. */
@@ -58,7 +54,7 @@ public final class Failures {
 
     /** Returns the message of an error, and that of its first cause if that adds something. */
     public static String reason(Throwable error) {
-        Throwable root = causes(error).reduce((outer, inner) -> inner).orElse(error);
+        Throwable root = Causes.of(error).reduce((outer, inner) -> inner).orElse(error);
         String outer = message(error);
         String inner = message(root);
         String reason = outer.contains(inner) ? outer : outer + ": " + inner;

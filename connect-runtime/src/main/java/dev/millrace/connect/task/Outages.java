@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.Causes;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
@@ -22,7 +23,7 @@ public final class Outages {
     private Outages() {}
 
     static boolean explain(Throwable error) {
-        return Failures.causes(error).anyMatch(Outages::isOutage);
+        return Causes.of(error).anyMatch(Outages::isOutage);
     }
 
     /** Returns whether a converter can't reach a service that it needs, such as a schema registry. */

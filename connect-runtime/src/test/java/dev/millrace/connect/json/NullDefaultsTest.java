@@ -1,5 +1,6 @@
 package dev.millrace.connect.json;
 
+import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.supervision.WarningCapture;
@@ -32,7 +33,7 @@ class NullDefaultsTest {
 
     @AfterEach
     void stopCollecting() {
-        WarningCapture.end();
+        WarningListener.OF_THREAD.remove();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,7 +49,7 @@ class SinkOffsetResetTest {
 
     @AfterEach
     void endCapture() {
-        WarningCapture.end();
+        WarningListener.OF_THREAD.remove();
     }
 
     private SinkOffsetReset by(String policy) {

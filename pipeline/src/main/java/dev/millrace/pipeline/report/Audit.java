@@ -55,13 +55,13 @@ public record Audit(Progress progress) {
     }
 
     /** Checks a pipeline that still runs. A source that does not tell its topics may yet write any with its prefix. */
-    public List<Finding> missingTopics(Set<String> existing, Ends ends) {
+    public List<Finding> missingTopics(Set<String> existing) {
         return missingTopics(
                 existing,
                 progress.graph().of(Account.Kind.SOURCE).stream()
                         .filter(source -> progress.connector(source.connector()).stream()
                                 .allMatch(local -> local.declaredTopics().isEmpty()))
-                        .flatMap(source -> ShortForm.topicsOf(source.config(), ends).stream())
+                        .flatMap(source -> ShortForm.topicsOf(source.config(), progress.graph().ends()).stream())
                         .filter(topics -> !topics.isOne())
                         .toList());
     }

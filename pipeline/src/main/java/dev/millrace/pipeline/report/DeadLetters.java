@@ -40,22 +40,16 @@ public record DeadLetters(BoundedReader reader) {
         Map<String, Long> reasons = new TreeMap<>();
         reader.forEach(topic, letter -> {
             records.incrementAndGet();
-            ShortFormWords words = graph.words(
-                    header(letter, "__connect.errors.connector.name").orElse(""));
+            String connector = ErrorHeaders.text(letter.headers(), ErrorHeaders.CONNECTOR);
+            ShortFormWords words = graph.words(connector == null ? "" : connector);
             Stream.of(letter.headers().toArray())
                     .map(Header::key)
                     .filter(REASON.asMatchPredicate())
-                    .flatMap(name -> header(letter, name).stream())
+                    .flatMap(name -> Stream.ofNullable(ErrorHeaders.text(letter.headers(), name)))
                     .reduce((earlier, later) -> later)
                     .map(reason -> ErrorHeaders.problem(letter.headers(), reason))
                     .ifPresent(reason -> reasons.merge(words.ofAnyRow(reason), 1L, Long::sum));
         });
         return new Count(topic, records.get(), reasons);
-    }
-
-    private static Optional<String> header(ConsumerRecord<byte[], byte[]> letter, String name) {
-        return Optional.ofNullable(letter.headers().lastHeader(name))
-                .map(Header::value)
-                .map(value -> new String(value, StandardCharsets.UTF_8));
     }
 }

@@ -29,9 +29,7 @@ public final class JsonWriter {
         /** A float keeps its exponent, so that readers take 1e300 for a float. */
         FLOAT_EXPONENTS,
         /** A value of the type {@link ValueType#JSON} is written as text instead of as the document that it is. */
-        QUOTED_DOCUMENTS,
-        /** A map with keys other than text becomes a list of objects with "key" and "value". */
-        MAP_ENTRIES
+        QUOTED_DOCUMENTS
     }
 
     /** The most characters of a text. A short record can have a long one, since 1e99999 is written out. */
@@ -154,17 +152,6 @@ public final class JsonWriter {
             throws IOException, ValueException {
         Schema keySchema = Fields.keySchema(schema);
         Schema valueSchema = Fields.valueSchema(schema);
-        if (options.contains(Option.MAP_ENTRIES) && !map.keySet().stream().allMatch(String.class::isInstance)) {
-            json.writeStartArray();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                json.writeStartObject();
-                writeField(json, "key", keySchema, entry.getKey());
-                writeField(json, "value", valueSchema, entry.getValue());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            return;
-        }
         json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             String name = entry.getKey() == null ? "null" : scalars.of(keySchema, entry.getKey());

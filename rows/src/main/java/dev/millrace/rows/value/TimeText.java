@@ -107,7 +107,7 @@ public final class TimeText {
         }
     }
 
-    private static int number(Matcher text, String group) {
+    static int number(Matcher text, String group) {
         String digits = text.group(group);
         return digits == null ? 0 : Integer.parseInt(digits);
     }

@@ -65,12 +65,10 @@ class JsonWriterTest {
     }
 
     @Test
-    void keys_of_maps_are_text_or_entries() throws ValueException {
+    void keys_of_maps_are_text() throws ValueException {
         Schema schema = SchemaBuilder.map(ConnectTypes.builder(LogicalType.DATE), Schema.INT32_SCHEMA);
 
         assertThat(new JsonWriter(ValueText.COMPACT).text(schema, Map.of(0, 7))).isEqualTo("{\"1970-01-01\":7}");
-        assertThat(new JsonWriter(ValueText.COMPACT, Option.MAP_ENTRIES).text(schema, Map.of(0, 7)))
-                .isEqualTo("[{\"key\":\"1970-01-01\",\"value\":7}]");
     }
 
     @Test

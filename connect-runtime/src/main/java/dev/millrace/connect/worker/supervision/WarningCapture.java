@@ -49,7 +49,7 @@ public final class WarningCapture extends Handler {
 
     private WarningCapture() {}
 
-    /** Sets the owner of this thread, and of the threads that it creates until {@link #end}. */
+    /** Sets the owner of this thread, and of the threads that it creates. */
     public static void begin(Owner owner) {
         Logger root = Logger.getLogger("");
         synchronized (INSTANCE) {
@@ -58,10 +58,6 @@ public final class WarningCapture extends Handler {
             }
         }
         WarningListener.OF_THREAD.set(owner);
-    }
-
-    public static void end() {
-        WarningListener.OF_THREAD.remove();
     }
 
     @Override

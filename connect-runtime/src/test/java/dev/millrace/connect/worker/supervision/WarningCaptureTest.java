@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker.supervision;
 
+import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.secret.KnownSecrets;
@@ -29,7 +30,7 @@ class WarningCaptureTest {
 
     @AfterEach
     void end() {
-        WarningCapture.end();
+        WarningListener.OF_THREAD.remove();
     }
 
     @Test
@@ -46,7 +47,7 @@ class WarningCaptureTest {
     @Test
     void follows_the_threads_that_a_plugin_starts_and_no_others() throws InterruptedException {
         var own = new Thread(() -> PLUGIN.warn("own"));
-        WarningCapture.end();
+        WarningListener.OF_THREAD.remove();
         var other = new Thread(() -> PLUGIN.warn("other"));
         own.start();
         other.start();

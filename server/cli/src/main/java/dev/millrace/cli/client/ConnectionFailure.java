@@ -18,7 +18,7 @@ final class ConnectionFailure {
 
     private static String line(WorkerAddress address, IOException failure) {
         String reason = Objects.requireNonNullElse(failure.getMessage(), "can't connect");
-        if (Causes.of(failure).anyMatch(CertificateException.class::isInstance)) {
+        if (Causes.include(failure, CertificateException.class)) {
             String detail =
                     Causes.of(failure).reduce(failure, (outer, inner) -> inner).getMessage();
             return "the certificate of " + address + " is not trusted (" + detail
@@ -27,7 +27,7 @@ final class ConnectionFailure {
         if (reason.contains("SSL message")) {
             return address + " does not speak TLS: write http://";
         }
-        if (Causes.of(failure).anyMatch(SSLException.class::isInstance)) {
+        if (Causes.include(failure, SSLException.class)) {
             return "the TLS handshake with " + address + " has failed (" + reason
                     + "): check ssl.keystore.* in the file of --command-config";
         }

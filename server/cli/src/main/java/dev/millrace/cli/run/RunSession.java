@@ -219,7 +219,7 @@ record RunSession(
             });
             if (!untilDone) {
                 sweeper.start();
-                watch.untilStopped(renewal, part.plan().ends());
+                watch.untilStopped(renewal);
                 descriptions.keepTopics(worker, true);
                 return Outcome.stopped(progress.get());
             }

@@ -91,7 +91,7 @@ final class RunWatch {
         return Optional.empty();
     }
 
-    void untilStopped(Renewal renewal, Ends ends) throws InterruptedException {
+    void untilStopped(Renewal renewal) throws InterruptedException {
         boolean topicsChecked = false;
         Progress last = null;
         int quietTicks = 0;
@@ -103,7 +103,7 @@ final class RunWatch {
             last = progress;
             if (!topicsChecked && display.showsWarnings(nowMs)) {
                 topicsChecked = true;
-                warnOfMissingTopics(progress, ends);
+                warnOfMissingTopics(progress);
             }
         } while (!stop.await(quietTicks == QUIET_TICKS ? IDLE_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS));
     }
@@ -122,10 +122,10 @@ final class RunWatch {
     }
 
     /** A run without an end has no last check that would find a misspelt topic. */
-    private void warnOfMissingTopics(Progress progress, Ends ends) {
+    private void warnOfMissingTopics(Progress progress) {
         try {
             new Audit(progress)
-                    .missingTopics(backlog.topics(), ends).stream()
+                    .missingTopics(backlog.topics()).stream()
                             .filter(Finding::fails)
                             .forEach(finding -> display.warn(finding.text()));
         } catch (RetriableException e) {

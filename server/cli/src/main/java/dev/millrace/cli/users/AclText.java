@@ -1,5 +1,6 @@
 package dev.millrace.cli.users;
 
+import static dev.millrace.connect.access.Right.word;
 import dev.millrace.cli.TextTable;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,10 +78,5 @@ public final class AclText {
                 ? word(ResourceType.CLUSTER)
                 : word(pattern.resourceType()) + " " + pattern.name()
                         + (pattern.patternType() == PatternType.PREFIXED ? "*" : "");
-    }
-
-    /** Returns one of Kafka's constants as on the command line, such as {@code describe-configs}. */
-    public static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

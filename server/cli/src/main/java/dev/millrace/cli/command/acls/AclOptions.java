@@ -1,5 +1,6 @@
 package dev.millrace.cli.command.acls;
 
+import dev.millrace.connect.access.Right;
 import static org.apache.kafka.common.acl.AclOperation.ALL;
 import static org.apache.kafka.common.acl.AclOperation.ALTER;
 import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
@@ -80,7 +81,7 @@ final class AclOptions {
     static List<ResourcePattern> resources(Invocation invocation, boolean prefixed) throws UsageException {
         List<ResourcePattern> resources = new ArrayList<>();
         for (ResourceType type : List.of(TOPIC, GROUP, TRANSACTIONAL_ID)) {
-            for (String name : invocation.values(AclText.word(type))) {
+            for (String name : invocation.values(Right.word(type))) {
                 requireName(type, name, prefixed);
                 resources.add(new ResourcePattern(type, name, prefixed ? PatternType.PREFIXED : PatternType.LITERAL));
             }
@@ -93,7 +94,7 @@ final class AclOptions {
 
     /** A broker takes any name, and an ACL with a wrong one silently matches nothing. */
     private static void requireName(ResourceType type, String name, boolean prefixed) throws UsageException {
-        String option = "--" + AclText.word(type) + " '" + name + "': ";
+        String option = "--" + Right.word(type) + " '" + name + "': ";
         if (name.equals(ANY) && !prefixed) {
             return;
         }
@@ -146,7 +147,7 @@ final class AclOptions {
         }
         if (operations.isEmpty()) {
             throw new UsageException(
-                    "no operation is given for --" + AclText.word(type) + ": remove it, or add --operation");
+                    "no operation is given for --" + Right.word(type) + ": remove it, or add --operation");
         }
         return operations;
     }
@@ -173,8 +174,8 @@ final class AclOptions {
                                 ALL);
                 };
         if (!possible.contains(operation)) {
-            throw new UsageException("--operation " + word + ": --" + AclText.word(type) + " takes "
-                    + possible.stream().map(AclText::word).collect(Collectors.joining(", ")));
+            throw new UsageException("--operation " + word + ": --" + Right.word(type) + " takes "
+                    + possible.stream().map(Right::word).collect(Collectors.joining(", ")));
         }
         return operation;
     }

@@ -1,5 +1,6 @@
 package dev.millrace.cli.command.acls;
 
+import dev.millrace.connect.access.Right;
 import dev.millrace.cli.users.Accounts;
 import dev.millrace.cli.users.AclText;
 import dev.millrace.cli.users.Principals;
@@ -40,7 +41,7 @@ final class Overlaps {
     }
 
     private static String note(String verb, KafkaPrincipal user, AclBinding acl) {
-        return "note: another ACL " + verb + " " + AclText.word(acl.entry().operation()) + " on "
+        return "note: another ACL " + verb + " " + Right.word(acl.entry().operation()) + " on "
                 + AclText.resource(acl.pattern()) + ": see 'millrace acls --user " + Principals.name(user.toString())
                 + "'";
     }

@@ -125,7 +125,7 @@ public final class ApplyCommand extends RestCommand {
                         ? new RemoteDescriptions(client, invocation.has("recompute"))
                         : DryRunOptions.localDescriptions(List.of(), declaration);
         // Connector files need no plugins.
-        Ends ends = declaration.pipeline() == null ? new Ends(List::of) : LocalPlugins.ends(List.of());
+        Ends ends = declaration.pipeline() == null ? Ends.NONE : LocalPlugins.ends(List.of());
         return Planner.plan(declaration, ends, job -> client.isMillrace(), descriptions);
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.cli.command.pipeline;
 
+import dev.millrace.connect.access.Right;
 import dev.millrace.cli.ShellText;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.command.Result;
@@ -29,14 +30,14 @@ final class RightsText {
         var table = new TextTable(List.of("resource", "operations", "needed by"));
         Map<String, StringBuilder> resources = new LinkedHashMap<>();
         for (Rights.Right right : rights.all()) {
-            String operations = right.operations().stream().map(AclText::word).collect(Collectors.joining(","));
+            String operations = right.operations().stream().map(Right::word).collect(Collectors.joining(","));
             table.add(List.of(AclText.resource(right.resource()), operations, String.join(", ", right.parts())));
             String prefix = right.resource().patternType() == PatternType.PREFIXED ? " --prefix" : "";
             String resource = right.resource().name();
             resources
                     .computeIfAbsent(operations + prefix, same -> new StringBuilder())
                     .append(" --")
-                    .append(AclText.word(right.resource().resourceType()))
+                    .append(Right.word(right.resource().resourceType()))
                     .append(resource.startsWith("-") ? "=" : " ")
                     .append(ShellText.word(resource));
         }
