@@ -38,8 +38,8 @@ public final class WorkerSourceTask implements WorkerTask {
     private final LongConsumer topicCheck;
     private final Vitals vitals;
 
-    /** The offsets of the last poll that belong to no row. */
-    private final List<SourceRecord> offsets = new ArrayList<>();
+    /** The records of the last poll that only carry an offset. They have no topic. */
+    private int bareOffsets;
 
     private @Nullable Iterator<SourceRecord> batch;
     private @Nullable SourceRecord unsent;
@@ -87,7 +87,7 @@ public final class WorkerSourceTask implements WorkerTask {
         Iterator<SourceRecord> records = batch;
         if (records == null) {
             List<SourceRecord> polled = poll();
-            if (polled == null || (polled.isEmpty() && offsets.isEmpty())) {
+            if (polled == null || polled.isEmpty()) {
                 if (polled != null) {
                     delivery.batchEnded(nowMs);
                 }
@@ -99,11 +99,9 @@ public final class WorkerSourceTask implements WorkerTask {
                 return 0;
             }
             delivery.batchBegan(nowMs, polled.size());
-            offsets.forEach(delivery::drop);
-            offsets.clear();
             settings.counters().idle(false);
             vitals.onBusy();
-            settings.counters().in(polled.size());
+            settings.counters().in(polled.size() - bareOffsets);
             records = polled.iterator();
             batch = records;
         }
@@ -123,10 +121,11 @@ public final class WorkerSourceTask implements WorkerTask {
 
     private @Nullable List<SourceRecord> poll() {
         pollFailed = false;
+        bareOffsets = 0;
         vitals.onCall(Vitals.Call.POLL);
         try {
             return settings.task() instanceof TableSourceTask tables
-                    ? rowsOf(tables.read())
+                    ? recordsOf(tables.read())
                     : settings.task().poll();
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             Failures.throwIfOutOfMemory(e);
@@ -142,11 +141,12 @@ public final class WorkerSourceTask implements WorkerTask {
         }
     }
 
-    private @Nullable List<SourceRecord> rowsOf(List<SourceEvent> events) {
+    private @Nullable List<SourceRecord> recordsOf(List<SourceEvent> events) {
         List<SourceRecord> records = new ArrayList<>();
         for (SourceEvent event : events) {
             if (event instanceof SourceEvent.Offset offset) {
-                offsets.add(new SourceRecord(offset.partition(), offset.value(), null, null, null));
+                bareOffsets++;
+                records.add(new SourceRecord(offset.partition(), offset.value(), null, null, null));
             } else {
                 records.addAll(((SourceEvent.Rows) event).records());
             }
@@ -175,6 +175,10 @@ public final class WorkerSourceTask implements WorkerTask {
     }
 
     private void process(SourceRecord record) {
+        if (bareOffsets > 0 && record.topic() == null) {
+            delivery.drop(record);
+            return;
+        }
         ErrorHandler errors = settings.errors();
         SourceDeadLetters queue = settings.deadLetters();
         errors.processing(record);

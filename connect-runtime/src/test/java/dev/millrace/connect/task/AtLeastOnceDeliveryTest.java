@@ -1,5 +1,7 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.SourceEvent;
 import static dev.millrace.connect.task.ScriptedSource.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -67,6 +69,38 @@ class AtLeastOnceDeliveryTest {
 
     private static Map<Map<String, ?>, Map<String, ?>> upTo(int line) {
         return Map.of(ScriptedSource.PARTITION, Map.of("line", line));
+    }
+
+    @Test
+    void commits_an_offset_without_a_row_only_after_the_rows_before_it() {
+        harness.running = new TableSourceTask() {
+            @Override
+            public List<SourceEvent> read() {
+                return List.of(new SourceEvent.Rows(List.of(record(1))), new SourceEvent.Offset(ScriptedSource.PARTITION, Map.of("line", 9)));
+            }
+
+            @Override
+            public boolean isCaughtUp() { return false; }
+
+            @Override
+            public void start(Map<String, String> settings) {}
+
+            @Override
+            public void stop() {}
+
+            @Override
+            public String version() { return "1"; }
+        };
+        build();
+        step();
+        delivery.commitOffsets();
+        assertThat(written).isEmpty();
+
+        harness.producer.flush();
+        delivery.commitOffsets();
+
+        assertThat(written).containsExactly(upTo(9));
+        assertThat(harness.counters.in()).isEqualTo(1);
     }
 
     @Test

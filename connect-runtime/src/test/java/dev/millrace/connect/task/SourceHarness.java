@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import org.apache.kafka.connect.source.SourceTask;
 import dev.millrace.connect.plan.TaskId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class SourceHarness {
     final TreeSet<String> topicsInUse = new TreeSet<>();
     final List<String> ensured = new ArrayList<>();
     final List<Transformations.Link<SourceRecord>> links = new ArrayList<>();
+    SourceTask running = task;
     boolean tolerant;
     long retryTimeoutMs;
 
@@ -38,7 +40,7 @@ final class SourceHarness {
     SourceTaskSettings settings() {
         ErrorPolicy policy = new ErrorPolicy(retryTimeoutMs, 60_000, tolerant, false, false);
         ErrorHandler errors = new ErrorHandler(ID, policy, List.of(), clock, counters);
-        return SourceTaskSettings.of(ID, task, errors, policy, counters);
+        return SourceTaskSettings.of(ID, running, errors, policy, counters);
     }
 
     WorkerSourceTask workerTask(SourceTaskSettings settings, SourceDelivery delivery) {
