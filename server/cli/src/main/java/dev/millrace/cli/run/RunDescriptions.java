@@ -1,5 +1,9 @@
 package dev.millrace.cli.run;
 
+import dev.millrace.connect.worker.RunningWorker;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.graph.Graph;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.plugin.LocalPlugins;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -97,12 +101,8 @@ public final class RunDescriptions implements Descriptions {
             }
         }
         kept.answers().put(request.toString(), topics);
-        if (LocalPlugins.of(worker)
-                        .ends()
-                        .source(request.config())
-                        .traits(request.config())
-                        .contains(Trait.FILES)
-                && !topics.isEmpty()) {
+        var end = LocalPlugins.of(worker).ends().source(request.config());
+        if (end.traits(request.config()).contains(Trait.FILES) && !topics.isEmpty()) {
             ofFiles.add(request);
         }
         return topics;
@@ -160,19 +160,23 @@ public final class RunDescriptions implements Descriptions {
     }
 
     /** Keeps the topics that the connectors have stored by now: every few seconds, and at the end. */
-    void keepTopics(ConnectWorker worker, boolean isEnd) {
+    void keepTopics(RunningWorker worker, Graph graph, boolean isEnd) {
         if (!isEnd && System.nanoTime() - keptAtNs < KEEP_INTERVAL_NS) {
             return;
         }
         keptAtNs = System.nanoTime();
-        for (String source : worker.connectors()) {
+        for (Part source : graph.of(Account.Kind.SOURCE)) {
+            // Reading a connector's own topic of offsets needs new clients, and fails while the brokers are away.
+            if (!worker.plugins().has(source.config(), Trait.DATABASE)
+                    || (!isEnd && source.config().containsKey("offsets.storage.topic"))) {
+                continue;
+            }
             Map<String, Object> claims = new TreeMap<>();
-            worker.worker()
-                    .tableOffsets(source)
+            worker.tableOffsets(source.connector())
                     .byPartition()
                     .forEach((partition, offset) ->
                             claims.put(String.valueOf(((Map<?, ?>) partition).get(Mirror.PARTITION)), offset));
-            if (!claims.isEmpty() && !claims.equals(kept.claims().put(requestTo(source), claims))) {
+            if (!claims.isEmpty() && !claims.equals(kept.claims().put(requestTo(source.connector()), claims))) {
                 store();
             }
         }

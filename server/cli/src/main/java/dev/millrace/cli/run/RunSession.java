@@ -215,17 +215,17 @@ record RunSession(
             var display = new RunDisplay(console, LiveView.of(part, worker::classLoader), startedMs, untilDone);
             var watch = new RunWatch(progress, new FailureLine(graph, worker), backlog, storage, display, stop, () -> {
                 step.onTick();
-                descriptions.keepTopics(worker, false);
+                descriptions.keepTopics(worker.worker(), graph, false);
             });
             if (!untilDone) {
                 sweeper.start();
                 watch.untilStopped(renewal);
-                descriptions.keepTopics(worker, true);
+                descriptions.keepTopics(worker.worker(), graph, true);
                 return Outcome.stopped(progress.get());
             }
             Optional<List<Finding>> end =
                     watch.untilDone(new EndWatch(graph, worker, backlog, part.configs()), isOperated);
-            descriptions.keepTopics(worker, true);
+            descriptions.keepTopics(worker.worker(), graph, true);
             if (end.isPresent()) {
                 sweeper.afterRun();
                 step.onThrough();
