@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate.runner;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.rows.contract.problem.Code;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress empty if there is nothing to tell
  * @param report null until it has ended, and after an error
  * @param error the reason why it has ended without a report
- * @param code the kind of that error
+ * @param code the kind of that error; null if a worker of a later release names an unknown one
  */
 public record OperationState(
         String id,
@@ -20,7 +21,7 @@ public record OperationState(
         String progress,
         @Nullable OperationReport report,
         @Nullable String error,
-        @Nullable Code code) {
+        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable Code code) {
 
     public boolean runs() {
         return report == null && error == null;
