@@ -301,7 +301,7 @@ public final class RunningWorker implements AutoCloseable {
         return offsetRequests;
     }
 
-    /** Returns the offsets that store a source's topics, without its positions. It does not wait for a killed task's transaction to end. */
+    /** Returns the offsets that store a source's topics, without its positions. It asks the brokers only if the source has its own topic of offsets. */
     public StoredOffsets tableOffsets(String source) {
         ConnectorPlan deployed = storage.plan().image().connector(source);
         var all = deployed != null && deployed.config().containsKey(SourceOffsets.TOPIC)

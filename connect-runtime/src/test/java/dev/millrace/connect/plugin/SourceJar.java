@@ -31,7 +31,11 @@ public final class SourceJar {
     }
 
     public SourceJar withService(Class<?> service, String... classNames) {
-        texts.put("META-INF/services/" + service.getName(), String.join("\n", classNames));
+        return withResource("META-INF/services/" + service.getName(), String.join("\n", classNames));
+    }
+
+    public SourceJar withResource(String path, String text) {
+        texts.put(path, text);
         return this;
     }
 

@@ -32,7 +32,7 @@ class ProblemsTest {
     private static final Pattern PARSING = Pattern.compile(
             "(?:getMessage|\\bmessage|\\bcause|\\breason)\\(\\)\\)?\\s*\\.(?:contains|matches|startsWith|endsWith|split|replace(?!All\\(\"\\\\\\\\s))|matcher\\([\\w.(]*(?:getMessage|\\.message)\\(");
 
-    /** They read the messages of a library, or of a worker that may be Apache Kafka's or of an earlier release. */
+    /** They read the messages of a library or converter, or of a worker that may be Apache Kafka's or of an earlier release. */
     private static final Set<String> ADAPTERS = Set.of(
             "CodeUpload",
             "CompilerMessage",

@@ -48,7 +48,7 @@ public sealed interface SourceEvent {
         }
     }
 
-    /** Stores an offset if the reading's rows so far are sent, as those of a new topic are. */
+    /** Stores the position of a first load. It is ignored if the topic had rows before, since the read rows then wait for a comparison. */
     record Progress(String topic, Offset offset) implements SourceEvent {}
 
     /** Ends the reading. Later events wait for its comparison with the topics, whose differences belong to the next {@link Commit}. */
@@ -60,7 +60,7 @@ public sealed interface SourceEvent {
     /** Abandons the reading or its comparison. */
     record Cancel() implements SourceEvent {}
 
-    /** Tells that the topics have once been equal to their tables. */
+    /** Tells that the first load is complete, and that the log has been read to its end. */
     record CaughtUp() implements SourceEvent {}
 
     /** Returns the event for a batch of rows; none for an empty one. */

@@ -32,7 +32,7 @@ public abstract class ConnectorEnd {
         return connectorClass;
     }
 
-    /** Returns the key of the short form for each setting that one stands for. A key may be the end's own. */
+    /** Maps settings to the keys that stand for them in a pipeline file. An end may add keys that no other end has. */
     public final Map<String, String> keys() {
         return keys;
     }

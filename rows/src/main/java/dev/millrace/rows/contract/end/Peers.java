@@ -8,6 +8,6 @@ import java.util.Set;
  *
  * @param drafts those that are sources or sinks of the short form
  * @param all the declared traits that each has, including jobs and other programs
- * @param any the traits that at least one has declared; of readers, also those of their configs
+ * @param any the traits that at least one has declared. For readers, it also has the results of {@link ConnectorEnd#traits}
  */
 public record Peers(List<EndDraft> drafts, Set<Trait> all, Set<Trait> any) {}

@@ -49,7 +49,7 @@ public enum Trait {
     INFERS_KEY_COLUMNS,
     /** The target is one file, which takes one partition. */
     ONE_FILE,
-    /** The sink takes the setting of {@code FormerRows}. */
+    /** The sink can note the rows that its table had before, so that a mirror deletes those that its source lacks. */
     NOTES_FORMER_ROWS,
     /** The sink understands the records without a row that define a table. */
     TAKES_DEFINITIONS,

@@ -64,7 +64,7 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         return new Problem(code, subject, warning, Text.of(parts));
     }
 
-    /** Changes the whole line. See {@link Text#within}. */
+    /** Applies a change to the whole message, and keeps the terms that {@link Text#within} finds in the result. */
     public Problem edit(UnaryOperator<String> change) {
         return withText(text.within(change.apply(toString())));
     }

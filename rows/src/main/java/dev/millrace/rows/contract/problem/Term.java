@@ -28,19 +28,19 @@ public record Term(
         /** The punctuation before a remedy. The first one ends the cause. */
         REMEDY,
         SETTING,
-        /** Named by its file, with the number as its value. */
+        /** A line of a file. The name is the file, and the value is the number. */
         LINE,
 
         /** A key of a pipeline file, by its name or its path. */
         KEY,
-        /** Named by the topic of its rows. */
+        /** The name is the table's topic. */
         TABLE,
         COLUMN,
         /** Named by its topic. It has a position there, or its place in the source as its value. */
         ROW,
-        /** Named by its class. */
+        /** The name is the simple name of its class. */
         TRANSFORM,
-        /** The largest record of the named topic. */
+        /** The size limit for the records of the named topic. */
         SIZE_LIMIT,
         /** The settings that set bad rows aside. */
         TOLERANCE,
@@ -48,7 +48,7 @@ public record Term(
         SET_ASIDE,
         START_AGAIN,
         SET_OFFSETS,
-        /** Gives a sink new offsets, and keeps its rows. */
+        /** The advice to rename a sink, which then starts with new offsets and keeps its rows. */
         RENAME,
         CORRECT_ROW,
         /** Advice that needs a pipeline file. */

@@ -86,6 +86,11 @@ class GeneratedPipelineTest {
     }
 
     @Test
+    void an_unknown_store_gets_no_advice_that_needs_a_pipeline_file() {
+        assertThatThrownBy(() -> configs(copy("gs://bucket/a", "a.db"))).hasMessageEndingWith("write s3://BUCKET/PATH");
+    }
+
+    @Test
     void copies_of_other_rows_or_to_another_place_have_other_names() {
         assertThat(List.of(
                         copy("shop.db", "a.db"),
