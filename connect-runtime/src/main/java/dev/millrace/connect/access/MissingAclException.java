@@ -5,11 +5,9 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.ProblemException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +49,6 @@ public final class MissingAclException extends ProblemException {
             return description + " needs " + rights + ": an administrator grants that with " + command;
         }
     }
-
 
     private MissingAclException(String message, @Nullable Throwable cause) {
         super(Problem.of(Code.ACCESS_DENIED, message), cause);

@@ -1,14 +1,14 @@
 package dev.millrace.connect.mirror;
 
-import org.apache.kafka.connect.source.SourceTask;
-import dev.millrace.rows.contract.TableSourceTask;
-import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
+import dev.millrace.rows.contract.TableSourceTask;
+import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.problem.Code;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceTask;
 
 /** The settings of a source whose topics the worker keeps equal to its tables. */
 public final class MirrorSettings {

@@ -1,12 +1,12 @@
 package dev.millrace.connect.plugin;
 
-import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.SqlAccess;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

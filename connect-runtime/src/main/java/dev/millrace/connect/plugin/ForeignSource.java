@@ -42,11 +42,6 @@ final class ForeignSource extends SourceEnd {
     }
 
     @Override
-    public List<String> selection() {
-        return List.of(urlSetting(), "connection.user", "table.", "query", "input.");
-    }
-
-    @Override
     public RecordKeys recordKeys(Map<String, String> config) {
         return isDebezium() ? RecordKeys.OPTIONAL : RecordKeys.NONE.after(config);
     }

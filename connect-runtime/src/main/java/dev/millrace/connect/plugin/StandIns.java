@@ -1,13 +1,13 @@
 package dev.millrace.connect.plugin;
 
-import org.slf4j.LoggerFactory;
 import java.io.IOException;
-import java.util.Properties;
-import org.apache.kafka.common.utils.Utils;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.LoggerFactory;
 
 /** Finds the plugins that run under the class names of Confluent's, where those are not installed. */
 public final class StandIns {

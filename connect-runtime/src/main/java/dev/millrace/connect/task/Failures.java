@@ -1,15 +1,14 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.rows.Causes;
 import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.access.MissingAclException.Login;
 import dev.millrace.connect.access.Right;
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

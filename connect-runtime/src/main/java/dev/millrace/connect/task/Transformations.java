@@ -26,10 +26,6 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
     public record Link<R extends ConnectRecord<R>>(
             Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate, Class<?> type)
             implements Function<R, @Nullable R> {
-        public Link(Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate) {
-            this(transformation, predicate, negate, transformation.getClass());
-        }
-
         @Override
         public @Nullable R apply(R record) {
             return predicate == null || predicate.test(record) != negate ? transformation.apply(record) : record;

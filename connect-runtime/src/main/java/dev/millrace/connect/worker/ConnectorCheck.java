@@ -28,7 +28,7 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
  * wrong. Any thread.
  */
-public final class ConnectorCheck {
+public record ConnectorCheck(WorkerConfig worker, Plugins plugins, Review review, Function<String, OffsetStorageReader> offsets) {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]+:[^}]*}");
 
@@ -43,8 +43,6 @@ public final class ConnectorCheck {
         List<Diagnostic> of(Map<String, Map<String, String>> configs, Function<String, List<String>> topics);
     }
 
-    private ConnectorCheck() {}
-
     /**
      * Returns the problems of configs, without the notice of stand-ins, which a started connector has.
      *
@@ -52,17 +50,8 @@ public final class ConnectorCheck {
      * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
      */
-    public static List<Diagnostic> beforeRun(
-            WorkerConfig worker,
-            Plugins plugins,
-            Map<String, Map<String, String>> connectors,
-            Review review,
-            Function<String, OffsetStorageReader> offsets) {
-        List<Diagnostic> found = new ArrayList<>();
-        withValidator(
-                worker,
-                plugins,
-                validator -> found.addAll(problems(connectors, validator, name -> true, review, offsets)));
+    public List<Diagnostic> beforeRun(Map<String, Map<String, String>> connectors) {
+List<Diagnostic> found = check(connectors, name -> true);
         found.removeIf(problem ->
                 !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
         return found;
@@ -73,16 +62,8 @@ public final class ConnectorCheck {
      *
      * @param deep whether to run the own checks of a connector's plugin, which may open files and connections
      */
-    public static List<Diagnostic> lint(
-            WorkerConfig worker,
-            Plugins plugins,
-            Map<String, Map<String, String>> connectors,
-            Predicate<String> deep,
-            Review review,
-            Function<String, OffsetStorageReader> offsets) {
-        List<Diagnostic> found = new ArrayList<>();
-        withValidator(
-                worker, plugins, validator -> found.addAll(problems(connectors, validator, deep, review, offsets)));
+    public List<Diagnostic> lint(Map<String, Map<String, String>> connectors, Predicate<String> deep) {
+List<Diagnostic> found = check(connectors, deep);
         found.removeIf(problem -> problem.blocks()
                 && hasReference(
                         connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
@@ -94,12 +75,7 @@ public final class ConnectorCheck {
         return REFERENCE.matcher(value).find();
     }
 
-    private static List<Diagnostic> problems(
-            Map<String, Map<String, String>> connectors,
-            ConfigValidator validator,
-            Predicate<String> deep,
-            Review review,
-            Function<String, OffsetStorageReader> offsets) {
+    private List<Diagnostic> problems(Map<String, Map<String, String>> connectors, ConfigValidator validator, Predicate<String> deep) {
         List<Diagnostic> found = new ArrayList<>();
         Map<String, Map<String, String>> valid = new LinkedHashMap<>();
         connectors.forEach((name, config) -> {
@@ -131,7 +107,7 @@ public final class ConnectorCheck {
         return masked;
     }
 
-    private static void withValidator(WorkerConfig worker, Plugins plugins, Consumer<ConfigValidator> check) {
+    private List<Diagnostic> check(Map<String, Map<String, String>> connectors, Predicate<String> deep) {
         try (Secrets secrets = new Secrets(worker, plugins)) {
             ConnectorClientConfigOverridePolicy policy = plugins.find(
                             PluginType.OVERRIDE_POLICY,
@@ -141,7 +117,7 @@ public final class ConnectorCheck {
             policy.configure(worker.withPrefix(""));
             var configured = new ConfiguredPlugins(worker, plugins);
             var validator = new ConfigValidator(worker, plugins, configured, secrets, new Clients(worker, policy));
-            check.accept(validator);
+            return problems(connectors, validator, deep);
         } catch (ConfigException e) {
             throw RequestRefusedException.badRequest(e.getMessage());
         }

@@ -1,9 +1,9 @@
 package dev.millrace.connect.json;
 
-import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.worker.supervision.WarningCapture;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -25,7 +25,9 @@ class MirrorSettingsTest {
             public void configure(EndDraft draft) {}
 
             @Override
-            public List<Topics> topics(Map<String, String> config) { return List.of(); }
+            public List<Topics> topics(Map<String, String> config) {
+                return List.of();
+            }
         };
 
         assertThatThrownBy(() -> MirrorSettings.requireContract(end, new PlainTask(), "/plugins/db"))
@@ -34,7 +36,8 @@ class MirrorSettingsTest {
 
     @Test
     void takes_a_plugin_that_declares_no_end() {
-        assertThatNoException().isThrownBy(() -> MirrorSettings.requireContract(Ends.NONE.source(Map.of()), new PlainTask(), ""));
+        assertThatNoException()
+                .isThrownBy(() -> MirrorSettings.requireContract(Ends.NONE.source(Map.of()), new PlainTask(), ""));
     }
 
     private static final class PlainTask extends SourceTask {
@@ -42,12 +45,16 @@ class MirrorSettingsTest {
         public void start(Map<String, String> settings) {}
 
         @Override
-        public List<SourceRecord> poll() { return List.of(); }
+        public List<SourceRecord> poll() {
+            return List.of();
+        }
 
         @Override
         public void stop() {}
 
         @Override
-        public String version() { return "1"; }
+        public String version() {
+            return "1";
+        }
     }
 }

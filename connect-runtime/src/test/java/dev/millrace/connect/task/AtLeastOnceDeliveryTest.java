@@ -1,13 +1,13 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.rows.contract.TableSourceTask;
-import dev.millrace.rows.contract.SourceEvent;
 import static dev.millrace.connect.task.ScriptedSource.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.millrace.connect.health.Symptoms.Standstill;
 import dev.millrace.connect.health.Vitals;
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,11 +76,15 @@ class AtLeastOnceDeliveryTest {
         harness.running = new TableSourceTask() {
             @Override
             public List<SourceEvent> read() {
-                return List.of(new SourceEvent.Rows(List.of(record(1))), new SourceEvent.Offset(ScriptedSource.PARTITION, Map.of("line", 9)));
+                return List.of(
+                        new SourceEvent.Rows(List.of(record(1))),
+                        new SourceEvent.Offset(ScriptedSource.PARTITION, Map.of("line", 9)));
             }
 
             @Override
-            public boolean isCaughtUp() { return false; }
+            public boolean isCaughtUp() {
+                return false;
+            }
 
             @Override
             public void start(Map<String, String> settings) {}
@@ -89,7 +93,9 @@ class AtLeastOnceDeliveryTest {
             public void stop() {}
 
             @Override
-            public String version() { return "1"; }
+            public String version() {
+                return "1";
+            }
         };
         build();
         step();

@@ -1,6 +1,5 @@
 package dev.millrace.connect.task;
 
-import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.whole.HeldMemory;
 import dev.millrace.connect.whole.WholeTransactions;
 import dev.millrace.connect.worker.supervision.WarningCapture;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.millrace.connect.task;
 
-import org.apache.kafka.connect.source.SourceTask;
 import dev.millrace.connect.plan.TaskId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.connect.source.SourceRecord;
+import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.apache.kafka.connect.storage.StringConverter;
 import org.apache.kafka.connect.transforms.Transformation;
@@ -59,7 +59,7 @@ final class SourceHarness {
     }
 
     void transform(Transformation<SourceRecord> transformation) {
-        links.add(new Transformations.Link<>(transformation, null, false));
+        links.add(new Transformations.Link<>(transformation, null, false, transformation.getClass()));
     }
 
     List<String> sentValues() {

@@ -52,7 +52,9 @@ class StandInsTest {
                         "public class AvroConverter extends org.apache.kafka.connect.storage.StringConverter {}")
                 .withService(SinkConnector.class, OWN_SINK, STAND_IN_SINK)
                 .withService(Converter.class, OWN_CONVERTER)
-                .withResource("META-INF/millrace/stand-ins.properties", THEIR_SINK + "=" + STAND_IN_SINK + "\n" + THEIR_CONVERTER + "=" + OWN_CONVERTER)
+                .withResource(
+                        "META-INF/millrace/stand-ins.properties",
+                        THEIR_SINK + "=" + STAND_IN_SINK + "\n" + THEIR_CONVERTER + "=" + OWN_CONVERTER)
                 .write(own.resolve("own/own.jar"));
         new SourceJar()
                 .with(THEIR_SINK, sink("JdbcSinkConnector"))

@@ -1,6 +1,5 @@
 package dev.millrace.pipeline.report;
 
-import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.answer.WorkerProgress;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.end.End;
@@ -61,7 +60,9 @@ public record Audit(Progress progress) {
                 progress.graph().of(Account.Kind.SOURCE).stream()
                         .filter(source -> progress.connector(source.connector()).stream()
                                 .allMatch(local -> local.declaredTopics().isEmpty()))
-                        .flatMap(source -> ShortForm.topicsOf(source.config(), progress.graph().ends()).stream())
+                        .flatMap(source -> ShortForm.topicsOf(
+                                source.config(), progress.graph().ends())
+                                .stream())
                         .filter(topics -> !topics.isOne())
                         .toList());
     }

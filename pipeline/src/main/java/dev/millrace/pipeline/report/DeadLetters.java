@@ -4,15 +4,12 @@ import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.ShortFormWords;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
 /** Counts failed records by reading the dead letter topics, so the numbers include earlier runs and other processes. */

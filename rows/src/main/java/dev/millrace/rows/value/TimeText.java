@@ -107,7 +107,7 @@ public final class TimeText {
         }
     }
 
-    static int number(Matcher text, String group) {
+    private static int number(Matcher text, String group) {
         String digits = text.group(group);
         return digits == null ? 0 : Integer.parseInt(digits);
     }

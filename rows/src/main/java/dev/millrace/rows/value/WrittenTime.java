@@ -1,6 +1,5 @@
 package dev.millrace.rows.value;
 
-import static dev.millrace.rows.value.TimeText.number;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -99,6 +98,11 @@ public record WrittenTime(LocalDateTime local, @Nullable ZoneId zone, boolean is
         return parsed.isSupported(ChronoField.HOUR_OF_DAY)
                 || parsed.isSupported(ChronoField.HOUR_OF_AMPM)
                 || parsed.isSupported(ChronoField.MINUTE_OF_HOUR);
+    }
+
+    private static int number(Matcher iso, int group) {
+        String digits = iso.group(group);
+        return digits == null ? 0 : Integer.parseInt(digits);
     }
 
     private static @Nullable ZoneOffset offset(@Nullable String text) {

@@ -79,11 +79,6 @@ public final class StatusStore implements StorageLog.Reader {
                 .toList();
     }
 
-    /** Returns all connectors that have a state. */
-    public Set<String> connectors() {
-        return Set.copyOf(connectors.keySet());
-    }
-
     public SortedMap<TaskId, Status> tasks(String connector) {
         SortedMap<TaskId, Status> found = new TreeMap<>();
         tasks.forEach((task, status) -> {

@@ -57,6 +57,7 @@ class StatusStoreTest {
         given("status-connector-a", "{\"state\":\"FLYING\"}");
         given("other", "{}");
 
-        assertThat(statuses.connectors()).isEmpty();
+        assertThat(statuses.connector("a")).isNull();
+        assertThat(statuses.connector("other")).isNull();
     }
 }

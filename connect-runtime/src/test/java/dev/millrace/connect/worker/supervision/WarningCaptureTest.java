@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.supervision;
 
-import dev.millrace.rows.contract.problem.WarningListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.secret.KnownSecrets;
@@ -8,6 +7,7 @@ import dev.millrace.connect.task.Warnings;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,20 +1,18 @@
 package dev.millrace.pipeline.operate.reload;
 
-import dev.millrace.connect.worker.RunningWorker;
-import org.apache.kafka.connect.source.SourceRecord;
-import dev.millrace.rows.contract.TableTransform;
-import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
-import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.pipeline.operate.rewind.SourceReset;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.TableTransform;
 import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +28,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The topics that a source can fill again, with their names for users and their offsets. */
@@ -117,7 +116,8 @@ final class SourceTables {
     }
 
     private static boolean keepsTopics(RunningWorker worker, Map<String, String> config) {
-        try (var chain = worker.plugins().<SourceRecord>transformations(worker.secrets().resolve(config))) {
+        try (var chain =
+                worker.plugins().<SourceRecord>transformations(worker.secrets().resolve(config))) {
             return chain.links().stream()
                     .allMatch(link -> link.transformation() instanceof TableTransform<?> own && own.keepsTopics());
         }

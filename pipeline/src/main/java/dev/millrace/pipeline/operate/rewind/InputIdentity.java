@@ -32,8 +32,14 @@ record InputIdentity(Set<String> topicIds, int checksum) {
 
     private static List<String> selection(RunningWorker worker, DeployedPart part) {
         List<String> prefixes = new ArrayList<>(TRANSFORMS);
-        prefixes.add(SqlJob.TEXT_SETTING);
-        prefixes.addAll(worker.plugins().source(part.config()).selection());
+        var end = worker.plugins().source(part.config());
+        prefixes.addAll(List.of(SqlJob.TEXT_SETTING, end.urlSetting(), "connection.user", "query"));
+        prefixes.addAll(end.selection());
+        end.keys().forEach((setting, key) -> {
+            if (key.equals("path") || key.equals("tables")) {
+                prefixes.add(setting);
+            }
+        });
         return prefixes;
     }
 

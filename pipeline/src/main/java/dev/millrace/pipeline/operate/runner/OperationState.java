@@ -21,7 +21,9 @@ public record OperationState(
         String progress,
         @Nullable OperationReport report,
         @Nullable String error,
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable Code code) {
+
+        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) @Nullable
+        Code code) {
 
     public boolean runs() {
         return report == null && error == null;

@@ -95,7 +95,8 @@ record EndChoice<E extends ConnectorEnd>(Ends ends, Class<E> side, Endpoint entr
         String prefixes = oneOf(withUrls.stream().flatMap(type -> type.urlPrefixes().stream()));
         throw place.error(ends.correction(url)
                 .filter(any -> url.contains(":"))
-                .orElse(Text.of("does not begin with " + prefixes + " as a URL does: correct it, or write path: for a file")));
+                .orElse(Text.of(
+                        "does not begin with " + prefixes + " as a URL does: correct it, or write path: for a file")));
     }
 
     private String ofSuffix(List<EndType> types, String location, Place place) {

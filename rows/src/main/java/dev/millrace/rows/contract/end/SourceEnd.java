@@ -81,11 +81,11 @@ public abstract class SourceEnd extends ConnectorEnd {
     }
 
     /**
-     * Returns the beginnings of the settings that select the rows. Targets store a checksum of their values. Other settings, such as the
-     * pause between polls, may differ between a run and its deployment.
+     * Returns the settings that select the rows, besides the URL, its user, a query, and those for {@code path} and {@code tables}. A target
+     * stores a checksum of them all. Other settings, such as the pause between polls, may differ between a run and its deployment.
      */
     public List<String> selection() {
-        return List.of(urlSetting());
+        return List.of();
     }
 
     /** Returns the file on a disk or in a bucket that an offset lies in. */

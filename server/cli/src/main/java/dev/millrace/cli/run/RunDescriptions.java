@@ -1,15 +1,14 @@
 package dev.millrace.cli.run;
 
-import dev.millrace.connect.worker.RunningWorker;
-import dev.millrace.pipeline.graph.Account;
-import dev.millrace.pipeline.graph.Part;
-import dev.millrace.pipeline.graph.Graph;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.plugin.LocalPlugins;
-import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Declaration;
+import dev.millrace.pipeline.graph.Account;
+import dev.millrace.pipeline.graph.Graph;
+import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;

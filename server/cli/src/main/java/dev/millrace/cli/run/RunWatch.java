@@ -1,6 +1,5 @@
 package dev.millrace.cli.run;
 
-import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.end.Backlog;
 import dev.millrace.pipeline.end.End;

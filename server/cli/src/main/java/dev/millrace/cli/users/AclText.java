@@ -1,12 +1,12 @@
 package dev.millrace.cli.users;
 
 import static dev.millrace.connect.access.Right.word;
+
 import dev.millrace.cli.TextTable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;

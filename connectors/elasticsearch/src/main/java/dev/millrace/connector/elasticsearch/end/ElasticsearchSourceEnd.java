@@ -58,11 +58,6 @@ public final class ElasticsearchSourceEnd extends SourceEnd {
     }
 
     @Override
-    public List<String> selection() {
-        return List.of(ConnectionSettings.URL, "connection.user", SourceSettings.INDEXES, "query");
-    }
-
-    @Override
     public RecordKeys recordKeys(Map<String, String> config) {
         return RecordKeys.PRIMARY.after(config);
     }

@@ -143,7 +143,7 @@ public final class JdbcSourceEnd extends SourceEnd {
 
     @Override
     public List<String> selection() {
-        return List.of("connection.url", "connection.user", "catalog.pattern", "schema.pattern", "table.patterns", "table.whitelist", "table.include.list", "query");
+return List.of("catalog.pattern", SourceSettings.SCHEMA_PATTERN, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.end;
 
-import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
@@ -11,6 +10,7 @@ import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.SqlAccess;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -111,7 +111,8 @@ final class JdbcUrls extends EndType implements SqlAccess {
                 .findFirst()
                 .map(prefix -> "is no JDBC URL: write " + prefix
                         + (fileUrl(prefix + "FILE").isPresent() ? "FILE" : "//HOST/DATABASE?user=NAME&password=SECRET"))
-                .or(() -> fileUrl(location).map(url -> "is a database: write url: \"" + url + "\" in place of path:")).map(Text::of);
+                .or(() -> fileUrl(location).map(url -> "is a database: write url: \"" + url + "\" in place of path:"))
+                .map(Text::of);
     }
 
     /** A database that locks its file is one instance in this process, and must be opened with its dialect's settings. */

@@ -120,7 +120,7 @@ public abstract class FileSourceEnd extends SourceEnd {
 
     @Override
     public List<String> selection() {
-        return List.of(FileSettings.INPUT_PATH, FileSettings.INPUT_FILE_PATTERN);
+        return List.of(FileSettings.INPUT_FILE_PATTERN);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.millrace.connector.storage.end;
 
-import dev.millrace.rows.contract.problem.Term;
-import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,10 +30,13 @@ public final class FileType extends EndType {
     @Override
     public Optional<Text> correction(String location) {
         if (location.matches("(?is)(gs|abfs):.*")) {
-            return Optional.of(Text.of("only S3 and compatible stores are supported: write s3://BUCKET/PATH", Term.of(Term.Kind.FILE_ADVICE, ", or name a connector class in type:", "")));
+            return Optional.of(Text.of(
+                    "only S3 and compatible stores are supported: write s3://BUCKET/PATH",
+                    Term.of(Term.Kind.FILE_ADVICE, ", or name a connector class in type:", "")));
         }
         return suffixOf(location).matches("xlsx?|ods")
-                ? Optional.of(Text.of("spreadsheets are not supported: use a CSV file, which their programs open and save"))
+                ? Optional.of(
+                        Text.of("spreadsheets are not supported: use a CSV file, which their programs open and save"))
                 : Optional.empty();
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.cli.command.acls;
 
-import dev.millrace.connect.access.Right;
 import static org.apache.kafka.common.acl.AclOperation.ALL;
 import static org.apache.kafka.common.acl.AclOperation.ALTER;
 import static org.apache.kafka.common.acl.AclOperation.ALTER_CONFIGS;
@@ -22,7 +21,7 @@ import dev.millrace.cli.command.Command;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.secure.Hosts;
-import dev.millrace.cli.users.AclText;
+import dev.millrace.connect.access.Right;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

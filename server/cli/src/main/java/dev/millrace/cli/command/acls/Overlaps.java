@@ -1,10 +1,10 @@
 package dev.millrace.cli.command.acls;
 
-import dev.millrace.connect.access.Right;
 import dev.millrace.cli.users.Accounts;
 import dev.millrace.cli.users.AclText;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.PrincipalAcls;
+import dev.millrace.connect.access.Right;
 import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.acl.AclBinding;

@@ -1,12 +1,12 @@
 package dev.millrace.cli.command.pipeline;
 
-import dev.millrace.connect.access.Right;
 import dev.millrace.cli.ShellText;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.users.AclText;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;
+import dev.millrace.connect.access.Right;
 import dev.millrace.pipeline.rights.Rights;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

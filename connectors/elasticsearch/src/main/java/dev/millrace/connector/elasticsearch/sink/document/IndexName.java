@@ -33,10 +33,6 @@ public final class IndexName {
     private final Map<String, String> byTopic;
     private final boolean hasFields;
 
-    public IndexName(String format) {
-        this(format, Map.of());
-    }
-
     /**
      * @param format empty if each topic must have its name in the map
      * @param byTopic the names that replace the format for single topics

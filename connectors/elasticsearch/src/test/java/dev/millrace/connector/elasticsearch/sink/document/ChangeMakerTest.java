@@ -23,7 +23,7 @@ class ChangeMakerTest {
 
     private static ChangeMaker maker(NullValues nullValues) {
         return new ChangeMaker(new ChangeMaker.Rules(
-                new IndexName("${topic}"),
+                new IndexName("${topic}", Map.of()),
                 false,
                 Set.of("clicks"),
                 false,

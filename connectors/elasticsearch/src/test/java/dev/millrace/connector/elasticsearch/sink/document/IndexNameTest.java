@@ -23,7 +23,7 @@ class IndexNameTest {
             TimestampType.CREATE_TIME);
 
     private String name(String format) throws BadRowException {
-        return new IndexName(format).of(record);
+        return new IndexName(format, Map.of()).of(record);
     }
 
     @Test
