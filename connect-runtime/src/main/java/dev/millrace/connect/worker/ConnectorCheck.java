@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,7 +27,8 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
  * wrong. Any thread.
  */
-public record ConnectorCheck(WorkerConfig worker, Plugins plugins, Review review, Function<String, OffsetStorageReader> offsets) {
+public record ConnectorCheck(
+        WorkerConfig worker, Plugins plugins, Review review, Function<String, OffsetStorageReader> offsets) {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{[\\w.-]+:[^}]*}");
 
@@ -51,7 +51,7 @@ public record ConnectorCheck(WorkerConfig worker, Plugins plugins, Review review
      * @param connectors complete configs, by name
      */
     public List<Diagnostic> beforeRun(Map<String, Map<String, String>> connectors) {
-List<Diagnostic> found = check(connectors, name -> true);
+        List<Diagnostic> found = check(connectors, name -> true);
         found.removeIf(problem ->
                 !problem.judged(true).blocks() && problem.setting().equals(ConnectorDefinition.CONNECTOR_CLASS));
         return found;
@@ -63,7 +63,7 @@ List<Diagnostic> found = check(connectors, name -> true);
      * @param deep whether to run the own checks of a connector's plugin, which may open files and connections
      */
     public List<Diagnostic> lint(Map<String, Map<String, String>> connectors, Predicate<String> deep) {
-List<Diagnostic> found = check(connectors, deep);
+        List<Diagnostic> found = check(connectors, deep);
         found.removeIf(problem -> problem.blocks()
                 && hasReference(
                         connectors.getOrDefault(problem.connector(), Map.of()).getOrDefault(problem.setting(), "")));
@@ -75,7 +75,8 @@ List<Diagnostic> found = check(connectors, deep);
         return REFERENCE.matcher(value).find();
     }
 
-    private List<Diagnostic> problems(Map<String, Map<String, String>> connectors, ConfigValidator validator, Predicate<String> deep) {
+    private List<Diagnostic> problems(
+            Map<String, Map<String, String>> connectors, ConfigValidator validator, Predicate<String> deep) {
         List<Diagnostic> found = new ArrayList<>();
         Map<String, Map<String, String>> valid = new LinkedHashMap<>();
         connectors.forEach((name, config) -> {

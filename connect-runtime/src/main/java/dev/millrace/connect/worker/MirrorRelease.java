@@ -1,7 +1,5 @@
 package dev.millrace.connect.worker;
 
-import static dev.millrace.connect.worker.TableCheck.reason;
-
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
@@ -9,6 +7,7 @@ import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.worker.definition.FormerSettings;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -151,12 +150,12 @@ public final class MirrorRelease implements AutoCloseable {
                     source.release(settings, cluster, offsets).forEach(results);
                     return Optional.empty();
                 } catch (KafkaException e) {
-                    return Optional.of(reason(e)); // The connector names its own remedy.
+                    return Optional.of(Problem.from(e).toString()); // The connector names its own remedy.
                 }
             });
         } catch (RuntimeException e) {
-            return Optional.of(
-                    "if its database has a replication slot and a publication for it, drop them by hand: " + reason(e));
+            return Optional.of("if its database has a replication slot and a publication for it, drop them by hand: "
+                    + Problem.from(e));
         }
     }
 }

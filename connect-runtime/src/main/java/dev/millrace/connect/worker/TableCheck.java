@@ -10,6 +10,7 @@ import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.TableConsumer;
 import dev.millrace.rows.contract.TableSource;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,7 +120,9 @@ public final class TableCheck {
                 problems.addAll(check(reader, config, tables, true));
             } catch (RuntimeException e) { // Plugins may throw anything, and the rows may still fit.
                 problems.add(Diagnostic.warning(
-                        reader, "its tables are not checked before the start: " + secrets.hide(reason(e))));
+                        reader,
+                        "its tables are not checked before the start: "
+                                + secrets.hide(Problem.from(e).toString())));
             }
         });
         return problems;
@@ -202,12 +205,8 @@ public final class TableCheck {
             try {
                 return question.apply(plugin.newInstance(role), config);
             } catch (RuntimeException | LinkageError e) {
-                throw new ConnectException(secrets.hide(reason(e)), e);
+                throw new ConnectException(secrets.hide(Problem.from(e).toString()), e);
             }
         });
-    }
-
-    static String reason(Throwable failure) {
-        return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 }

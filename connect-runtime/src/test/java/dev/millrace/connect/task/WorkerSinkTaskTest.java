@@ -795,7 +795,8 @@ class WorkerSinkTaskTest {
         @Test
         void leaves_a_record_unread_whose_conversion_it_was_to_retry() {
             tolerant = true;
-            links.add(new Transformations.Link<SinkRecord>(new FailTransiently<SinkRecord>(), null, false, FailTransiently.class));
+            links.add(new Transformations.Link<SinkRecord>(
+                    new FailTransiently<SinkRecord>(), null, false, FailTransiently.class));
             build();
             start();
             arrive("1");

@@ -117,12 +117,13 @@ class DeadLetterReplayIT {
                 assertThat(letters.list("table", true, 10, null).letters()).hasSize(1);
 
                 sql.execute("ALTER TABLE orders DROP CONSTRAINT strict");
-                assertThat(letters.replay("table", Set.of(), 10).replayed()).isOne();
+                assertThat(letters.replay("table", Set.of(), 10, topic -> {}).replayed())
+                        .isOne();
                 awaitRows(sql, 3_000);
             }
             try (MillraceServer server = start()) {
                 assertThat(new DeadLetterRequests(server.connectWorker())
-                                .replay("table", Set.of(), 10)
+                                .replay("table", Set.of(), 10, topic -> {})
                                 .replayed())
                         .isZero();
                 produce(server, 3_000, 3_001);

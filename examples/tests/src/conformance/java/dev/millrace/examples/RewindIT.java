@@ -555,6 +555,27 @@ class RewindIT {
     }
 
     @Test
+    void a_reload_repeats_no_row_behind_a_mapping_that_sets_the_topic() throws IOException {
+        execute(database("mapped-source"), "CREATE TABLE a AS SELECT 1 n");
+        apply("mapped", """
+                sources:
+                  in:
+                    url: jdbc:sqlite:NAME-source.db
+                    topic: NAME
+                    config:
+                      transforms: route
+                      transforms.route.type: dev.millrace.connector.transforms.ExpressionMapping
+                      transforms.route.set: topic = 'NAME_all'
+                sinks: {db: {url: "jdbc:sqlite:NAME.db", from: NAME_all}}
+                """);
+        eventually(() -> assertThat(rows(database("mapped"), "mapped_all")).hasSize(1));
+
+        assertThat(run(0, "reload mapped --yes")).contains("mapped_all");
+
+        assertThat(rows(database("mapped"), "mapped_all")).hasSize(1);
+    }
+
+    @Test
     void the_columns_of_a_second_sink_stay() throws IOException {
         String parts = """
                 sources: {in: {path: NAME.csv, topic: NAME, key: id}}

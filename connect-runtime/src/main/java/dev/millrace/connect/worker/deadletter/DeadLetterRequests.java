@@ -110,13 +110,8 @@ public final class DeadLetterRequests {
         }
     }
 
-    /** Replays the letters with these ids, or all pending letters if there are no ids. */
-    public DeadLetter.Replay replay(String connector, Set<String> ids, int limit) {
-        return replay(connector, ids, limit, topic -> {});
-    }
-
     /**
-     * Replays for a user.
+     * Replays the letters with these ids, or all pending letters if there are no ids.
      *
      * @param requireWrite throws for a topic that the user may not write; no letter is replayed then
      */

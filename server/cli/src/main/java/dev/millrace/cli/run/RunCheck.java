@@ -41,7 +41,9 @@ final class RunCheck {
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
         try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
-            List<Diagnostic> problems = new ConnectorCheck(worker, plugins, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf).beforeRun(configs);
+            List<Diagnostic> problems = new ConnectorCheck(
+                            worker, plugins, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf)
+                    .beforeRun(configs);
             report(problems.stream().filter(isDeferred.negate()).toList(), part.connectors(), console);
             report(part.whole().warnings(), part.plan().connectors(), console);
             return problems.stream().filter(isDeferred).toList();

@@ -143,7 +143,11 @@ public final class JdbcSourceEnd extends SourceEnd {
 
     @Override
     public List<String> selection() {
-return List.of("catalog.pattern", SourceSettings.SCHEMA_PATTERN, SourceSettings.WHITELIST, SourceSettings.INCLUDE_LIST);
+        return List.of(
+                "catalog.pattern",
+                SourceSettings.SCHEMA_PATTERN,
+                SourceSettings.WHITELIST,
+                SourceSettings.INCLUDE_LIST);
     }
 
     @Override

@@ -81,10 +81,9 @@ public final class LintCommand extends ResultCommand {
                 .filter(connector -> invocation.has("deep") || needsNoConnection(connector, plan.ends()))
                 .map(DeclaredConnector::name)
                 .collect(Collectors.toSet());
-        var check = new ConnectorCheck(worker, plugins,
-                new FoundTables(plan.ends())::clashes,
-                RunDescriptions.offsetsOfRuns(declaration));
-List<Diagnostic> problems = check.lint(configs, deep::contains);
+        var check = new ConnectorCheck(
+                worker, plugins, new FoundTables(plan.ends())::clashes, RunDescriptions.offsetsOfRuns(declaration));
+        List<Diagnostic> problems = check.lint(configs, deep::contains);
         Stream<Finding> settings = Stream.concat(problems.stream(), declaration.warnings().stream())
                 .map(problem -> Finding.of(problem.judged(!invocation.has("allow-unknown")), plan.connectors()));
         return result(
