@@ -26,6 +26,8 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 /**
  * Validates the configs of several connectors before a worker or a cluster exists, so that none is deployed when one is
  * wrong. Any thread.
+ *
+ * @param worker the settings of the worker that will run the connectors
  */
 public record ConnectorCheck(
         WorkerConfig worker, Plugins plugins, Review review, Function<String, OffsetStorageReader> offsets) {
@@ -46,8 +48,6 @@ public record ConnectorCheck(
     /**
      * Returns the problems of configs, without the notice of stand-ins, which a started connector has.
      *
-     * @param worker the settings of the worker that will run them
-     * @param plugins the plugins of that worker
      * @param connectors complete configs, by name
      */
     public List<Diagnostic> beforeRun(Map<String, Map<String, String>> connectors) {
