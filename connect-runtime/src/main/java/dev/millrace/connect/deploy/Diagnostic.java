@@ -49,7 +49,11 @@ public record Diagnostic(String connector, String setting, Severity severity, St
     }
 
     public static Diagnostic warning(String connector, Object message) {
-        return new Diagnostic(connector, "", Severity.WARNING, Problem.of(Code.OTHER, message));
+        return new Diagnostic(
+                connector,
+                "",
+                Severity.WARNING,
+                message instanceof Problem known ? known : Problem.of(Code.OTHER, message));
     }
 
     public static Diagnostic of(String connector, Problem problem) {

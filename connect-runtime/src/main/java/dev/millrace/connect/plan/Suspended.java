@@ -1,5 +1,7 @@
 package dev.millrace.connect.plan;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Map;
 
 /**
@@ -11,14 +13,8 @@ import java.util.Map;
  */
 public record Suspended(String command, TargetState former, long sinceMs, Map<String, String> notes) {
 
-    private static final String STOPPED = "stopped until 'millrace ";
-
-    /** Returns whether the cause of a trouble is such a mark. */
-    public static boolean isReason(String cause) {
-        return cause.startsWith(STOPPED);
-    }
-
-    public String reason() {
-        return STOPPED + command + "' has ended: repeat that command if it was interrupted";
+    public Problem reason() {
+        return Code.SUSPENDED.of(
+                "stopped until 'millrace {}' has ended: repeat that command if it was interrupted", command);
     }
 }

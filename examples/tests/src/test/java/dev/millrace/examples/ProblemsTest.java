@@ -42,7 +42,6 @@ class ProblemsTest {
             "OffsetChange",
             "OffsetClient",
             "PayloadDecoder",
-            "RecordFilter",
             "ViewQuery");
 
     /** They replace characters or a path, whatever the message says. */

@@ -50,7 +50,7 @@ abstract class RecordPlugin implements Versioned {
                     parser.accept(Objects.toString(value, ""));
                 }
             } catch (IllegalArgumentException e) {
-                throw new ConfigException(name + ": " + e.getMessage());
+                throw (ConfigException) new ConfigException(name + ": " + e.getMessage()).initCause(e);
             }
         };
     }

@@ -5,6 +5,8 @@ import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +34,11 @@ public record FoundTables(Ends ends) {
                                 .flatMap(source -> written(source.getKey(), source.getValue(), described))
                                 .filter(topic -> topic.meets(read))
                                 .toList())
-                        .ifPresent(message ->
-                                problems.add(Diagnostic.error(name, ConnectorDefinition.TOPICS_REGEX, message)));
+                        .ifPresent(message -> problems.add(new Diagnostic(
+                                name,
+                                ConnectorDefinition.TOPICS_REGEX,
+                                Diagnostic.Severity.ERROR,
+                                Problem.of(Code.INVALID_PIPELINE, message))));
             }
         });
         return problems;

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.rows.contract.end.Topics;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +40,16 @@ final class Targets {
     }
 
     /** Returns the message for the first two topics with one target. */
-    static Optional<String> clash(List<Topics> topics) {
+    static Optional<Text> clash(List<Topics> topics) {
         Map<String, Topics> targets = new HashMap<>();
         for (Topics topic : topics) {
             Topics other = topic.isOne() ? targets.put(topic.target().toLowerCase(Locale.ROOT), topic) : null;
             if (other != null && !other.start().equals(topic.start())) {
-                return Optional.of("the topics " + other + " and " + topic + " would both be written to "
-                        + topic.target() + ": give each a sink of its own, with from: and table:");
+                return Optional.of(Text.format(
+                        "the topics {} and {} would both be written to {}: give each a sink of its own, with {from:} and {table:}",
+                        other,
+                        topic,
+                        topic.target()));
             }
         }
         return Optional.empty();

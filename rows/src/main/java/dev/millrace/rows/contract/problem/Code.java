@@ -10,6 +10,7 @@ public enum Code {
     UNKNOWN_SETTING,
     UNREACHABLE,
     STALLED,
+    SUSPENDED,
     ACCESS_DENIED,
     MISSING_TABLE,
     MISSING_KEY,
@@ -27,7 +28,7 @@ public enum Code {
 
     /** Returns whether such a problem may pass without a user's help. */
     public boolean isTransient() {
-        return this == UNREACHABLE || this == STALLED;
+        return this == UNREACHABLE || this == STALLED || this == SUSPENDED;
     }
 
     /** Returns its section, as {@code millrace docs} takes it. */

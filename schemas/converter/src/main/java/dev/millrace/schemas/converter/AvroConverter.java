@@ -90,7 +90,7 @@ public final class AvroConverter implements Converter, Versioned {
             return record;
         } catch (ValueException e) {
             throw new DataException(
-                    "Topic " + topic + ": the " + schemas.part() + " can't be written as Avro: " + e.getMessage());
+                    "Topic " + topic + ": the " + schemas.part() + " can't be written as Avro: " + e.getMessage(), e);
         } catch (RegistryRefusedException | RegistryUnavailableException e) {
             throw registryFailure(e);
         }

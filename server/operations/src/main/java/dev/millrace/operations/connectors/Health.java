@@ -1,13 +1,13 @@
 package dev.millrace.operations.connectors;
 
 import dev.millrace.connect.health.Trouble;
-import dev.millrace.connect.plan.Suspended;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.ConnectorStatus;
 import dev.millrace.connect.worker.answer.JobFigures.Phase;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.answer.WithoutMessages;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +62,8 @@ public record Health(
             return new Health(
                     State.STOPPED,
                     Optional.ofNullable(details.trouble())
+                            .filter(own -> own.problem().code() == Code.SUSPENDED)
                             .map(Trouble::cause)
-                            .filter(Suspended::isReason)
                             .orElse(null));
         }
         Trouble trouble = details.trouble();

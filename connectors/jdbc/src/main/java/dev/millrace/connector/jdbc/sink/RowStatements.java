@@ -8,14 +8,13 @@ import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.UnavailableValue;
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends rows by the database's bulk path, or else in the driver's batches. */
 final class RowStatements {
@@ -36,8 +35,6 @@ final class RowStatements {
 
     /** The statement that is being sent. */
     record Sent(TableName table, boolean inBulk) {}
-
-    private static final Logger LOG = LoggerFactory.getLogger(RowStatements.class);
 
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
@@ -86,7 +83,7 @@ final class RowStatements {
             current = new Sent(table, false);
             for (SinkRow row : rows) {
                 if (!KeySearch.deleteByValues(statements, row) && warned.add(table)) {
-                    LOG.warn(
+                    Code.INCOMPLETE_TARGET.warn(
                             "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                             table);
                 }

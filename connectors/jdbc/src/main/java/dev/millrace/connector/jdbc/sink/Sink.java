@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -276,7 +277,7 @@ public final class Sink implements TableWriter {
                 described.completion().onStop();
             }
         } catch (JdbiException e) {
-            LOG.warn(
+            Code.INCOMPLETE_TARGET.warn(
                     "The target's sequences may be behind its rows; run again before you insert there: {}",
                     database.explain(e));
         }

@@ -11,6 +11,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.ReadAhead;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.sql.SQLException;
 import java.time.InstantSource;
@@ -131,7 +132,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         String loss = stored.isEmpty() ? null : log.resume();
         if (loss != null) {
             requireComparisons("changes may be missing, because " + loss);
-            LOG.warn("All tables are read again, because {}.", loss);
+            Code.NO_CHANGE_LOG.warn("All tables are read again, because {}.", loss);
         }
         List<String> snapshot = List.of();
         if (stored.isEmpty() || loss != null || (config.workerCompares && !settings.equals(batches.offset(SETTINGS)))) {

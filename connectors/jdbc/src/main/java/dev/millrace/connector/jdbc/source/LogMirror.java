@@ -112,7 +112,7 @@ final class LogMirror {
             if (position.isEmpty()) {
                 LOG.debug("slots not searched: error={}", e.getMessage());
             } else {
-                LOG.warn("{}", e.getMessage());
+                Problem.from(e).orCode(Code.RETAINED_LOG).raise();
             }
         }
         if (!position.isEmpty()) {

@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,15 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the topic of each table once, and stores it as a {@link TopicClaim}. A claim outlasts its table, so a name that comes back finds its
  * topic again. Claims are stored by the topic's target, so no two tables of a source get one target. One thread.
  */
 final class TableTopics {
-    private static final Logger LOG = LoggerFactory.getLogger(TableTopics.class);
 
     private final SourceConfig config;
     private final TopicNames names;
@@ -80,7 +78,7 @@ final class TableTopics {
     List<SourceEvent.Offset> takeChanges() {
         List<SourceEvent.Offset> changes = List.copyOf(unstored.values());
         if (!renamed.isEmpty()) {
-            LOG.warn(
+            Code.TABLE_MISMATCH.warn(
                     "Tables that have or had namesakes get longer names for their topics, and for targets that can't tell them apart: {}.",
                     TableDiscovery.listed(renamed));
         }

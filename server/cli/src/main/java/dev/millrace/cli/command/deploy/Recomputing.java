@@ -13,10 +13,10 @@ import dev.millrace.connect.deploy.ApplyReport;
 import dev.millrace.connect.deploy.Change;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.deploy.Diagnostic;
-import dev.millrace.connect.plan.Suspended;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -119,7 +119,7 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
                 applied.topics(),
                 applied.repairs(),
                 applied.problems().stream()
-                        .filter(problem -> !Suspended.isReason(problem.message()))
+                        .filter(found -> found.problem().code() != Code.SUSPENDED)
                         .toList());
     }
 }

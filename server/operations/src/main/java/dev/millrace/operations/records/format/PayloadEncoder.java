@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.value.JsonReader;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryRefusedException;
@@ -80,7 +81,11 @@ final class PayloadEncoder {
         } catch (ValueException e) {
             throw refusal(format, e.innermostField() == null ? "it " + e.reason() : e.getMessage());
         } catch (DataException e) {
-            throw refusal(format, PayloadDecoder.withoutTopic(topic, e).replaceFirst("^.*? written as Avro: ", ""));
+            throw refusal(
+                    format,
+                    e.getCause() instanceof Problem.Carrier cause
+                            ? cause.problem().toString()
+                            : PayloadDecoder.withoutTopic(topic, e));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.millrace.rows.ValueException;
 import dev.millrace.rows.value.JsonReader;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -130,7 +131,7 @@ public final class RecordFilter {
                 cel.configure(Map.of("condition", condition, "sql.rules", true));
             } catch (ConfigException e) {
                 throw RequestRefusedException.badRequest(
-                        String.valueOf(e.getMessage()).replaceFirst("^condition: ", "filter "));
+                        "filter " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
             }
         }
 
