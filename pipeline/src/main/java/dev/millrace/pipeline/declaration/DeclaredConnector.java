@@ -78,10 +78,8 @@ public record DeclaredConnector(
     }
 
     private String subject(Diagnostic found) {
-        return found.problem()
-                .text()
-                .all(Term.Kind.COLUMN)
-                .map(column -> item(found.setting(), column.name()))
+        return found.problem().text().terms().stream()
+                .map(term -> item(found.setting(), term.name()))
                 .filter(keys::containsKey)
                 .findFirst()
                 .orElse(found.setting());

@@ -5,6 +5,8 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -178,12 +180,14 @@ public final class TableFilter {
                                 ? String.join(".", table.name().parts())
                                 : table.name().table())
                         .toList();
-                throw new SettingException(
+                Text remedy = NearestName.among(name, known)
+                        .map(nearest -> Text.format(": did you mean {}?", Printable.line(nearest)))
+                        .orElse(Text.format(", and the database has none; check its URL"));
+                throw SettingException.of(
                         SourceSettings.PATTERNS,
-                        Printable.line("no table matches '" + name + "'"
-                                + NearestName.among(name, known)
-                                        .map(nearest -> ": did you mean " + nearest + "?")
-                                        .orElse(", and the database has none; check its URL")));
+                        "no table matches '{}'{}",
+                        Term.table(name).as(Printable.line(name)),
+                        remedy);
             }
         }
     }
