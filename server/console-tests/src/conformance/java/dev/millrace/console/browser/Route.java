@@ -20,6 +20,7 @@ record Route(String method, String path) {
     static final List<Route> ALL = new ClassFileImporter()
                     .importPackages(
                             "dev.millrace.console.api",
+                            "dev.millrace.server.history",
                             "dev.millrace.connect.rest",
                             "dev.millrace.pipeline.operate.runner")
                     .stream()
