@@ -46,7 +46,7 @@ public final class LogRelay {
 
     private @Nullable Round round;
 
-    /** The offset that ends the comparison that runs between the changes. */
+    /** While a comparison runs between the changes, the offset to store at its end. */
     private SourceEvent.@Nullable Offset aside;
 
     private int groupSteps;
@@ -160,11 +160,11 @@ public final class LogRelay {
         } else if (event instanceof SourceEvent.CaughtUp) {
             hasCaughtUp = true;
         } else if (round != null) { // The rows of a cancelled reading may still arrive.
-            take(event, round);
+            takeForReading(event, round);
         }
     }
 
-    private void take(SourceEvent event, Round reading) {
+    private void takeForReading(SourceEvent event, Round reading) {
         if (event instanceof SourceEvent.Rows rows) {
             rows.records().forEach(row -> conversion.addRow(row, reading));
         } else if (event instanceof SourceEvent.Progress progress && reading.sendsAtOnce(progress.topic())) {

@@ -2,10 +2,8 @@ package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,17 +24,18 @@ public final class SourceInstance {
 
     private final Metrics registry;
 
-    /** Names are taken at the start, since the metrics of a failed task are closed. */
-    private final Map<String, MetricName> names = new HashMap<>();
-
+    private final MetricName caughtUp;
+    private final MetricName remaining;
+    private final MetricName topics;
     private volatile @Nullable SourceTask task;
 
     /** @param metrics the task's part of the registry */
     public SourceInstance(Metrics registry, PluginMetrics metrics) {
         this.registry = registry;
-        for (String name : List.of("caught-up", "records-remaining", "topics")) {
-            names.put(name, metrics.metricName(name, "", new LinkedHashMap<>()));
-        }
+        // The metrics of a failed task are closed, and make no more names.
+        this.caughtUp = metrics.metricName("caught-up", "", new LinkedHashMap<>());
+        this.remaining = metrics.metricName("records-remaining", "", new LinkedHashMap<>());
+        this.topics = metrics.metricName("topics", "", new LinkedHashMap<>());
     }
 
     /** @param mirrorCluster null unless the worker compares the task's rows */
@@ -71,19 +70,19 @@ public final class SourceInstance {
     public Optional<Boolean> isCaughtUp() {
         return task instanceof TableSourceTask tables
                 ? Optional.of(tables.isCaughtUp())
-                : metric("caught-up", Number.class).map(flag -> flag.intValue() != 0);
+                : metric(caughtUp, Number.class).map(flag -> flag.intValue() != 0);
     }
 
     public long remainingRows() {
         return task instanceof TableSourceTask tables
                 ? tables.remainingRows()
-                : metric("records-remaining", Number.class).orElse(-1).longValue();
+                : metric(remaining, Number.class).orElse(-1).longValue();
     }
 
     public List<String> topics() {
         return task instanceof TableSourceTask tables
                 ? tables.topics()
-                : Stream.of(metric("topics", String.class).orElse("").split(",", -1))
+                : Stream.of(metric(topics, String.class).orElse("").split(",", -1))
                         .map(String::strip)
                         .filter(topic -> !topic.isEmpty())
                         .toList();
@@ -93,9 +92,9 @@ public final class SourceInstance {
         return task instanceof TableSourceTask tables ? tables.topicsToCreate() : List.of();
     }
 
-    private <T> Optional<T> metric(String name, Class<T> type) {
+    private <T> Optional<T> metric(MetricName name, Class<T> type) {
         return Optional.ofNullable(task)
-                .map(started -> registry.metric(names.get(name)))
+                .map(started -> registry.metric(name))
                 .map(Metric::metricValue)
                 .filter(type::isInstance)
                 .map(type::cast);

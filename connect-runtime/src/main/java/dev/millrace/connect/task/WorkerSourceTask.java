@@ -38,7 +38,7 @@ public final class WorkerSourceTask implements WorkerTask {
     private final LongConsumer topicCheck;
     private final Vitals vitals;
 
-    /** The records of the last poll that only carry an offset. They have no topic. */
+    /** The number of records in the last poll that only carry an offset. They have no topic. */
     private int bareOffsets;
 
     private @Nullable Iterator<SourceRecord> batch;

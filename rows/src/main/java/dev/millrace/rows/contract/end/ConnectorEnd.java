@@ -43,7 +43,7 @@ public abstract class ConnectorEnd {
                 || (key.equals("url") && !type.urlPrefixes().isEmpty());
     }
 
-    /** Returns the setting for the key {@code url}, or else the one that most connectors have. */
+    /** Returns the setting for the key {@code url}, or {@code connection.url} if the end declares none. */
     public final String urlSetting() {
         return keys.keySet().stream()
                 .filter(setting -> "url".equals(keys.get(setting)))

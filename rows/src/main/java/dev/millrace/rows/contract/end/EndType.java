@@ -68,7 +68,7 @@ public class EndType {
         return !suffix.isEmpty() && suffixes.contains(suffix);
     }
 
-    /** Returns whether a source that is given a folder reads the file with this name. */
+    /** Returns whether a source reads a file with this name when its path is a folder. */
     public boolean readsInFolder(String file) {
         return isFile(file);
     }

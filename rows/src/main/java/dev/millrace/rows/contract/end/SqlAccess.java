@@ -16,7 +16,7 @@ public interface SqlAccess {
     /**
      * Opens a database. Returns null if no driver takes the URL.
      *
-     * @param users the loaders of its connectors. Their drivers come first: an embedded database admits only the one that has opened it
+     * @param users the class loaders of its connectors. Their drivers come first, since a second driver can't open an embedded database
      */
     default @Nullable Connection connect(String url, Map<String, String> login, List<ClassLoader> users)
             throws SQLException {

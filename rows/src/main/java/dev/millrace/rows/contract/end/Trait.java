@@ -28,7 +28,7 @@ public enum Trait {
     WHOLE_FILES,
     /** The target's dates can't hold 0000-00-00. */
     REAL_DATES,
-    /** The sink finds a row by its key alone, so the tombstone of a keyless row misses one that a repair has added. */
+    /** The sink finds a row by its key alone, so no tombstone deletes a keyless row that a repair has added under a new key. */
     DELETES_BY_KEY_ONLY,
 
     // An end declares these on the draft of an entry.

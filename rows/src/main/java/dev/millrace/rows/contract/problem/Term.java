@@ -33,7 +33,7 @@ public record Term(
 
         /** A key of a pipeline file, by its name or its path. */
         KEY,
-        /** A table. The name is that of its topic; for a table that is not found, it is the one that the user has typed. */
+        /** The name is the table's topic. A missing table has the name that the user has typed. */
         TABLE,
         COLUMN,
         /** Named by its topic. It has a position there, or its place in the source as its value. */

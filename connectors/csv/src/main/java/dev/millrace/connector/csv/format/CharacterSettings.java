@@ -11,7 +11,7 @@ public final class CharacterSettings {
     private CharacterSettings() {}
 
     /**
-     * Returns a character that is given as itself or by its code.
+     * Returns the character of a setting, which has either that character or its numeric code.
      *
      * @return {@link CsvDialect#NONE} for none
      */

@@ -36,7 +36,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
         super("jdbc", List.of("jdbc:"), Set.of());
     }
 
-    /** Of two databases that take a file's name, the one that adds a suffix to it wins, as for shop.mv.db. */
+    /** Finds the database of a file. The longer suffix wins, so shop.mv.db goes by .mv.db and not by .db. */
     static Optional<FileUrl> fileUrl(String location) {
         return Dialects.all().stream()
                 .flatMap(dialect -> Stream.ofNullable(dialect.fileUrl(location)))

@@ -82,7 +82,7 @@ final class SelectedTables {
         }
     }
 
-    /** Returns whether a sink writes a table into itself, or into one that the source asks for. */
+    /** Returns whether a sink would write to a table that the source reads. */
     static boolean includeTarget(EndDraft source, EndDraft sink) {
         if (!JdbcUrls.schema(sink).equals(JdbcUrls.schema(source)) || sink.isGiven(SinkSettings.TABLES_MAPPING)) {
             return false;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name as the database declares it, with its sizes; empty for values that are read
  * @param size the most characters, bytes, bits or digits, or 0 without a limit; of an interval, the index of its last field
- *     in {@link #INTERVAL_FIELDS}; of a whole number, the bits of a signed one that holds it, so 33 for INT UNSIGNED
+ *     in {@link #INTERVAL_FIELDS}; of a whole number, its bits including a sign, so 33 for INT UNSIGNED
  * @param scale the digits after the decimal point or after the second
  * @param element the type of an array's elements
  */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the cells of a type that was found in the first rows, with more care than those of a declared type. A value that may mean
- * something else is malformed, such as 007 or a date with a time of day. One that is only spelt in a way that would have given the
- * column another type is {@link Inexact}.
+ * something else is malformed, such as 007 or a date with a time of day. A value is {@link Inexact} if it fits, but its spelling
+ * would have given the column another type.
  *
  * @param symbols null unless the cells are numbers
  * @param time null unless they are times

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,10 +17,11 @@ public record ValueStatements(Connection connection, Dialect dialect) {
 
     /** Runs a statement for each row, with these columns as its parameters. */
     public void batch(String sql, int[] columns, List<SinkRow> rows) throws SQLException {
+        SqlTypes types = dialect.types();
         try (PreparedStatement batch = connection.prepareStatement(sql)) {
             for (SinkRow row : rows) {
                 for (int i = 0; i < columns.length; i++) {
-                    batch.setObject(i + 1, dialect.types().parameter(row.values()[columns[i]]));
+                    batch.setObject(i + 1, types.parameter(row.values()[columns[i]]));
                 }
                 batch.addBatch();
             }
