@@ -224,4 +224,19 @@ class RecreatedTopicTest {
             assertThat(target.formerRows().get(0).remove().rows()).isEqualTo(2_299);
         }
     }
+
+    @Test
+    void keys_are_known_after_their_transaction_was_rolled_back_and_written_in_parts() {
+        sink.database.execute("CREATE TABLE orders (id INT PRIMARY KEY, state VARCHAR CHECK (state <> 'bad'))");
+        settings.putAll(Map.of("delete.enabled", "true", FormerRows.SETTING, "true"));
+        IntStream.range(0, 8).forEach(id -> feed.add("orders", "id", id, "state", id == 7 ? "bad" : "old"));
+        assertThatThrownBy(this::run).isInstanceOf(ConnectException.class);
+
+        feed.recreateTopics().add("orders", "id", 0, "state", "old");
+        run();
+
+        try (var target = new JdbcTarget(settings)) {
+            assertThat(target.formerRows().get(0).remove().rows()).isEqualTo(6);
+        }
+    }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.ColumnText;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,9 +53,11 @@ final class KeyChanges {
         lastRows.add(row);
     }
 
-    void store(Handle handle, KeyLogs logs) {
-        rows.forEach((origin, written) -> logs.append(
-                handle, origin, written.stream().mapToLong(this::change).toArray()));
+    void store(Handle handle, KeyLogs logs) throws SQLException {
+        Map<KeyLogs.Origin, long[]> changes = new HashMap<>();
+        rows.forEach((origin, written) ->
+                changes.put(origin, written.stream().mapToLong(this::change).toArray()));
+        logs.append(handle, changes);
     }
 
     private long change(SinkRow row) {

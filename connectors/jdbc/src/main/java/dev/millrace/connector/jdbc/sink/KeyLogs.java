@@ -9,6 +9,8 @@ import dev.millrace.rows.connect.RowHashes;
 import dev.millrace.rows.table.RecordJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -56,6 +58,8 @@ public final class KeyLogs {
     /** The last row of a log. */
     record End(int number, long changes) {}
 
+    private record Tail(Log log, End end) {}
+
     private static final int FIRST = -2;
 
     /** Replaces the number of changes in a log with too many keys. It keeps only a sample, by which its source is recognized. */
@@ -77,6 +81,11 @@ public final class KeyLogs {
     private final String connector;
     private final String owner;
     private final String inputOwner;
+    private final String insert;
+    /** The committed ends of the logs that this task has added to, which spares each transaction a query for each table. */
+    private final Map<Origin, Tail> tails = new HashMap<>();
+
+    private final Map<Origin, Tail> uncommitted = new HashMap<>();
 
     KeyLogs(Database database, TableNotes.Store store, String connector) {
         this.database = database;
@@ -86,49 +95,88 @@ public final class KeyLogs {
         this.connector = connector;
         this.owner = "keys of " + connector;
         this.inputOwner = "input of " + connector;
+        this.insert = dialect.insert(table, columns);
     }
 
-    /** Adds changes, in the transaction that has moved their partition's mark. */
-    void append(Handle handle, Origin origin, long[] changes) {
-        var log = new Log(owner, origin.id(), origin);
-        End end = end(handle, log).orElseGet(() -> begin(handle, log));
-        if (end.changes() == OVERFLOWED) {
+    /**
+     * Adds changes, in the transaction that has moved their partitions' marks. As a rule, that takes one round trip. It uses plain JDBC,
+     * since Jdbi would take longer than the rows of a small transaction.
+     */
+    void append(Handle handle, Map<Origin, long[]> changes) throws SQLException {
+        uncommitted.clear();
+        if (changes.isEmpty()) {
             return;
         }
-        end = write(handle, log, end, changes);
-        if (end.changes() > CHANGES_MAX
-                || FIRST - end.number() > ROWS_PER_COMPACTION + end.changes() / ROWS_PER_COMPACTION) {
-            compact(handle, log);
+        try (PreparedStatement batch = handle.getConnection().prepareStatement(insert)) {
+            for (Map.Entry<Origin, long[]> some : changes.entrySet()) {
+                // Only onCommit puts it back, so the table is asked again after any failure.
+                Tail known = tails.remove(some.getKey());
+                Tail tail = known != null ? known : open(handle, batch, some.getKey());
+                if (tail.end().changes() != OVERFLOWED) {
+                    tail = write(batch, tail, some.getValue());
+                }
+                uncommitted.put(some.getKey(), isTooLong(tail.end()) ? compact(handle, batch, tail.log()) : tail);
+            }
+            batch.executeBatch();
         }
     }
 
-    private void compact(Handle handle, Log log) {
+    /** Notes that the transaction of the last {@link #append} is committed. */
+    void onCommit() {
+        tails.putAll(uncommitted);
+    }
+
+    /** Notes that another task may have changed the logs, or that the database may have lost commits. */
+    void invalidate() {
+        tails.clear();
+    }
+
+    private Tail open(Handle handle, PreparedStatement batch, Origin origin) throws SQLException {
+        var log = new Log(owner, origin.id(), origin);
+        Optional<End> end = end(handle, log);
+        return end.isPresent() ? new Tail(log, end.get()) : begin(batch, log);
+    }
+
+    private static boolean isTooLong(End end) {
+        return end.changes() > CHANGES_MAX
+                || FIRST - end.number() > ROWS_PER_COMPACTION + end.changes() / ROWS_PER_COMPACTION;
+    }
+
+    private Tail compact(Handle handle, PreparedStatement batch, Log log) throws SQLException {
+        batch.executeBatch();
         long[] keys = keys(handle, log).toArray();
         delete(handle, log);
-        End start = begin(handle, log);
-        if (keys.length > CHANGES_MAX / 2) {
-            insert(handle, log, new End(start.number() - 1, OVERFLOWED), encode(keys, 0));
-        } else {
-            write(handle, log, start, keys);
-        }
+        Tail start = begin(batch, log);
+        return keys.length > CHANGES_MAX / 2
+                ? add(batch, log, new End(FIRST - 1, OVERFLOWED), encode(keys, 0))
+                : write(batch, start, keys);
     }
 
-    private End begin(Handle handle, Log log) {
-        return insert(handle, log, new End(FIRST, 0), RecordJson.write(log.origin()));
+    private static Tail begin(PreparedStatement batch, Log log) throws SQLException {
+        return add(batch, log, new End(FIRST, 0), RecordJson.write(log.origin()));
     }
 
-    private End write(Handle handle, Log log, End after, long[] changes) {
-        End end = after;
+    private static Tail write(PreparedStatement batch, Tail after, long[] changes) throws SQLException {
+        Tail tail = after;
         for (int from = 0; from < changes.length; from += CHANGES_PER_ROW) {
             int count = Math.min(CHANGES_PER_ROW, changes.length - from);
-            end = insert(handle, log, new End(end.number() - 1, end.changes() + count), encode(changes, from));
+            var row = new End(tail.end().number() - 1, tail.end().changes() + count);
+            tail = add(batch, tail.log(), row, encode(changes, from));
+            if (count == CHANGES_PER_ROW) {
+                batch.executeBatch(); // The driver would otherwise hold all rows of a long log.
+            }
         }
-        return end;
+        return tail;
     }
 
-    private End insert(Handle handle, Log log, End row, String text) {
-        handle.execute(dialect.insert(table, columns), log.owner(), log.id(), row.number(), row.changes(), text);
-        return row;
+    private static Tail add(PreparedStatement batch, Log log, End row, String text) throws SQLException {
+        batch.setString(1, log.owner());
+        batch.setString(2, log.id());
+        batch.setInt(3, row.number());
+        batch.setLong(4, row.changes());
+        batch.setString(5, text);
+        batch.addBatch();
+        return new Tail(log, row);
     }
 
     private Query rows(Handle handle, Log log, List<String> wanted, String order) {
@@ -193,6 +241,7 @@ public final class KeyLogs {
 
     /** Retires the selected logs, which makes their rows former ones. */
     void retire(Predicate<Origin> isGone) {
+        invalidate();
         String rename = dialect.update(table, columns.subList(0, 2), columns.subList(1, 2));
         for (Log log : own(each -> !each.isRetired() && isGone.test(each.origin()))) {
             database.transaction(
@@ -227,8 +276,7 @@ public final class KeyLogs {
         if (!wanted.equals(stored)) {
             database.transaction(handle -> {
                 handle.execute(dialect.delete(table, columns.subList(0, 1)), inputOwner);
-                wanted.forEach((id, sum) ->
-                        handle.execute(dialect.insert(table, columns), inputOwner, id, FIRST - 1, sum, ""));
+                wanted.forEach((id, sum) -> handle.execute(insert, inputOwner, id, FIRST - 1, sum, ""));
             });
         }
     }

@@ -103,6 +103,9 @@ final class Partitions {
 
         void committed() {
             progress.moved(marks, beforeMark);
+            if (keyLogs != null) {
+                keyLogs.onCommit();
+            }
         }
     }
 
@@ -125,8 +128,8 @@ final class Partitions {
     Partitions(JdbcSinkConfig config, @Nullable SinkOffsets offsets, WaitingRows waiting, Tables tables) {
         this.offsets = offsets;
         this.progress = new Progress(offsets != null && config.startsAtBeginning());
-        this.restarts = offsets == null ? null : new Restarts(config, offsets, progress, tables::isEmpty);
         this.keyLogs = offsets == null ? null : offsets.keyLogs();
+        this.restarts = offsets == null ? null : new Restarts(config, offsets, keyLogs, progress, tables::isEmpty);
         this.dialect = config.dialect();
         this.waiting = waiting;
         this.rules = config.rowRules();
@@ -248,6 +251,9 @@ final class Partitions {
     }
 
     private void reload(Map<TopicPartition, Stored> all) {
+        if (keyLogs != null) {
+            keyLogs.invalidate();
+        }
         for (TopicPartition partition : progress.partitions()) {
             Stored stored = storedOf(partition, all, progress.topicId(partition));
             if (progress.hasGoneBack(partition, stored) && !progress.hasMarkOfOtherTopic(partition)) {

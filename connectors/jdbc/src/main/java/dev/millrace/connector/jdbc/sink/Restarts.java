@@ -55,15 +55,22 @@ final class Restarts {
 
     private final JdbcSinkConfig config;
     private final SinkOffsets offsets;
+    private final @Nullable KeyLogs keyLogs;
     private final Progress progress;
     private final Predicate<SinkRecord> hasEmptyTable;
     private final Map<TopicPartition, Comparison> comparisons = new HashMap<>();
     private boolean warnedOfOverwriting;
     private boolean warnedOfComparing;
 
-    Restarts(JdbcSinkConfig config, SinkOffsets offsets, Progress progress, Predicate<SinkRecord> hasEmptyTable) {
+    Restarts(
+            JdbcSinkConfig config,
+            SinkOffsets offsets,
+            @Nullable KeyLogs keyLogs,
+            Progress progress,
+            Predicate<SinkRecord> hasEmptyTable) {
         this.config = config;
         this.offsets = offsets;
+        this.keyLogs = keyLogs;
         this.progress = progress;
         this.hasEmptyTable = hasEmptyTable;
     }
@@ -162,9 +169,8 @@ final class Restarts {
                 }
             });
         }
-        KeyLogs logs = offsets.keyLogs();
-        if (logs != null) {
-            logs.retire(log -> removed.containsKey(log.topicPartition()));
+        if (keyLogs != null) {
+            keyLogs.retire(log -> removed.containsKey(log.topicPartition()));
         }
         offsets.alter(removed);
         for (StaleMark stale : marks) {

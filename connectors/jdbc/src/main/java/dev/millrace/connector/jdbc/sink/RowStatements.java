@@ -10,8 +10,10 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +38,17 @@ final class RowStatements {
     /** The statement that is being sent. */
     record Sent(TableName table, boolean inBulk) {}
 
+    private record Upsert(Target target, String sql) {}
+
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
     private final int batchSize;
     private final Runnable onAnswer;
     private final BulkWriter bulk;
     private final DeclaredKeys declaredKeys = new DeclaredKeys();
+    /** The last upsert of each table. Building its text takes about as long as sending a few rows. */
+    private final Map<TableName, Upsert> upserts = new HashMap<>();
+
     private volatile @Nullable Sent current;
 
     /** @param onAnswer tells a long transaction from a database that hangs */
@@ -157,6 +164,15 @@ final class RowStatements {
         return row.target() == first.target() && row.action() == first.action();
     }
 
+    private String upsert(Target target) {
+        Upsert last = upserts.get(target.table());
+        if (last == null || !last.target().equals(target)) {
+            last = new Upsert(target, dialect.upsert(target.table(), target.keyColumns(), target.otherColumns()));
+            upserts.put(target.table(), last);
+        }
+        return last.sql();
+    }
+
     private void executeAlike(ValueStatements statements, List<SinkRow> rows) throws SQLException {
         SinkRow first = rows.get(0);
         Target target = first.target();
@@ -164,8 +180,7 @@ final class RowStatements {
         int[] all = IntStream.range(0, columns.size()).toArray();
         switch (first.action()) {
             case INSERT -> statements.batch(dialect.insertRow(target.table(), columns), all, rows);
-            case UPSERT ->
-                statements.batch(dialect.upsert(target.table(), target.keyColumns(), target.otherColumns()), all, rows);
+            case UPSERT -> statements.batch(upsert(target), all, rows);
             case UPDATE -> {
                 var search = KeySearch.byUniqueKey(statements, target);
                 if (first.unavailable() != null
