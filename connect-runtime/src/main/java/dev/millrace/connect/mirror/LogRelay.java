@@ -218,7 +218,7 @@ public final class LogRelay {
         beginChange(topic);
         Round.Workspace workspace = ports.changes();
         workspace.scratch().close();
-        SourceRecord offset = withoutDigest(topic);
+        SourceRecord origin = MirrorOffsets.changing(topic, offsets.key(topic));
         var comparison = new Comparison(
                 new Snapshot(topic, workspace.scratch()),
                 workspace.topics(),
@@ -226,7 +226,7 @@ public final class LogRelay {
                 records,
                 tombstone -> {
                     if (isNews(tombstone)) {
-                        out.accept(offset, tombstone);
+                        out.accept(origin, tombstone);
                     }
                 });
         urgent.add(comparison::step);
@@ -236,12 +236,8 @@ public final class LogRelay {
         isInTransaction = true;
         out.beginGroup();
         if (changing.add(topic)) {
-            out.accept(withoutDigest(topic), null);
+            out.store(MirrorOffsets.ofTopic(topic, offsets.key(topic), ""));
         }
-    }
-
-    private SourceRecord withoutDigest(String topic) {
-        return MirrorOffsets.ofTopic(topic, offsets.key(topic), "");
     }
 
     /** Notes a record's key. Returns false for a tombstone that is known to delete nothing. */

@@ -1,6 +1,7 @@
 package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -55,14 +56,17 @@ public final class MirrorOffsets implements OffsetStorageReader {
                 .toList();
     }
 
-    /** Returns the record that carries a topic's offset. */
-    static SourceRecord ofTopic(String topic, TableKey key, String digest) {
-        return new SourceRecord(
+    /** Returns the offset of a topic. Its digest is empty while the topic changes. */
+    static SourceEvent.Offset ofTopic(String topic, TableKey key, String digest) {
+        return new SourceEvent.Offset(
                 Map.of(Mirror.PARTITION, topic),
-                Map.of(KEY, key.columns(), KEY_TYPES, key.types(), OTHER_COLUMNS, key.others(), DIGEST, digest),
-                topic,
-                null,
-                null);
+                Map.of(KEY, key.columns(), KEY_TYPES, key.types(), OTHER_COLUMNS, key.others(), DIGEST, digest));
+    }
+
+    /** Returns the origin of the records that a comparison sends to a topic. */
+    static SourceRecord changing(String topic, TableKey key) {
+        SourceEvent.Offset offset = ofTopic(topic, key, "");
+        return new SourceRecord(offset.partition(), offset.value(), topic, null, null);
     }
 
     /** Returns the source partition whose offset, unless it is empty, has the next comparison send all rows of a topic. */
@@ -87,12 +91,12 @@ public final class MirrorOffsets implements OffsetStorageReader {
         return uncommitted.getOrDefault(partition, own.getOrDefault(partition, Map.of()));
     }
 
-    public boolean has(SourceRecord offset) {
-        return offset.sourceOffset().equals(last(offset.sourcePartition()));
+    public boolean has(SourceEvent.Offset offset) {
+        return offset.value().equals(last(offset.partition()));
     }
 
-    public void put(SourceRecord offset) {
-        uncommitted.put(offset.sourcePartition(), offset.sourceOffset());
+    public void put(SourceEvent.Offset offset) {
+        uncommitted.put(offset.partition(), offset.value());
     }
 
     public void onCommit() {

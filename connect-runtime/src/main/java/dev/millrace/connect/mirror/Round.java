@@ -46,8 +46,7 @@ public final class Round {
         @Nullable
         ProducerRecord<byte[], byte[]> definition;
 
-        @Nullable
-        SourceRecord done;
+        SourceEvent.@Nullable Offset done;
 
         @Nullable
         Rekeying rekeying;
@@ -56,7 +55,7 @@ public final class Round {
             this.snapshot = new Snapshot(topic, workspace.scratch());
             this.isNew = isNew;
             this.key = key;
-            this.changing = MirrorOffsets.ofTopic(topic, key, "");
+            this.changing = MirrorOffsets.changing(topic, key);
             this.comparison = new Comparison(
                     snapshot, workspace.topics(), workspace.scratch(), records, record -> send(changing, record));
         }
@@ -96,7 +95,7 @@ public final class Round {
                 table.rekeying = new Rekeying(row, workspace, records, tombstone -> send(before, tombstone));
             }
             table.key = key;
-            table.changing = MirrorOffsets.ofTopic(row.topic(), key, "");
+            table.changing = MirrorOffsets.changing(row.topic(), key);
         }
         if (row.value() == null) {
             table.snapshot.noteColumns(row);
@@ -225,7 +224,7 @@ public final class Round {
             if (table.definition != null && table.snapshot.isEmpty()) {
                 out.accept(table.changing, records.row(table.definition, null));
             }
-            out.accept(table.done, null);
+            out.store(table.done);
         }
         if (resends) {
             out.store(new SourceEvent.Offset(MirrorOffsets.resendPartition(topic), Map.of()));

@@ -6,8 +6,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.storage.Converter;
+import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,13 +46,29 @@ public final class PluginProxy implements InvocationHandler {
 
     /** Returns the class of a plugin's instance, also behind a proxy. */
     public static Class<?> classOf(Object instance) {
-        if (instance instanceof IsolatedConverter converter) {
-            return converter.plugin().getClass();
+        return (instance instanceof IsolatedConverter converter ? converter.plugin() : unwrap(instance)).getClass();
+    }
+
+    /** Returns a transformation's {@code apply}. A task calls it for each record, so it does without reflection. */
+    public static <R extends ConnectRecord<R>> UnaryOperator<R> applyOf(Transformation<R> instance) {
+        if (!Proxy.isProxyClass(instance.getClass())) {
+            return instance::apply;
         }
+        Transformation<R> plugin = unwrap(instance);
+        return record -> {
+            try (ContextClassLoader ignored =
+                    ContextClassLoader.use(plugin.getClass().getClassLoader())) {
+                return plugin.apply(record);
+            }
+        };
+    }
+
+    @SuppressWarnings("unchecked") // A proxy has only interfaces of its plugin.
+    private static <T> T unwrap(T instance) {
         return Proxy.isProxyClass(instance.getClass())
                         && Proxy.getInvocationHandler(instance) instanceof PluginProxy proxy
-                ? proxy.plugin.getClass()
-                : instance.getClass();
+                ? (T) proxy.plugin
+                : instance;
     }
 
     @Override

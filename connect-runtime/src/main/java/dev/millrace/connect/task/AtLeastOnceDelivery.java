@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.task.SubmittedRecords.Offsets;
 import dev.millrace.connect.task.SubmittedRecords.Submitted;
+import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -199,6 +200,11 @@ public final class AtLeastOnceDelivery implements SourceDelivery {
     public void drop(SourceRecord original) {
         submitted.submit(original.sourcePartition(), original.sourceOffset()).acknowledge();
         hooks.recordCommitted(original, null);
+    }
+
+    @Override
+    public void store(SourceEvent.Offset offset) {
+        submitted.submit(offset.partition(), offset.value()).acknowledge();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.task.TransactionRequests.Request;
+import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,6 +148,12 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
     @Override
     public void drop(SourceRecord original) {
         moved(original, null);
+    }
+
+    @Override
+    public void store(SourceEvent.Offset offset) {
+        offsets.put(offset.partition(), offset.value());
+        uncommitted++;
     }
 
     private void moved(SourceRecord original, @Nullable Future<RecordMetadata> metadata) {

@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,11 @@ public final class GroupedPolls implements SourceDelivery {
     @Override
     public void drop(SourceRecord original) {
         delivery.drop(original);
+    }
+
+    @Override
+    public void store(SourceEvent.Offset offset) {
+        delivery.store(offset);
     }
 
     @Override

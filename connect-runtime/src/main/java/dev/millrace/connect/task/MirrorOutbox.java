@@ -7,6 +7,7 @@ import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorOutput;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Map;
@@ -33,7 +34,11 @@ public final class MirrorOutbox implements MirrorOutput {
 
     private static final int GROUPS_PER_MS = 1_000;
 
-    private record Change(SourceRecord offset, @Nullable ProducerRecord<byte[], byte[]> record) {}
+    private sealed interface Change {}
+
+    private record Row(SourceRecord origin, ProducerRecord<byte[], byte[]> record) implements Change {}
+
+    private record Move(SourceEvent.Offset offset) implements Change {}
 
     private final ExactlyOnceDelivery delivery;
     private final TopicEnsurer topics;
@@ -66,22 +71,26 @@ public final class MirrorOutbox implements MirrorOutput {
     }
 
     @Override
-    public void accept(SourceRecord offset, @Nullable ProducerRecord<byte[], byte[]> record) {
-        if (record == null && offsets.has(offset)) {
-            return;
+    public void accept(SourceRecord origin, ProducerRecord<byte[], byte[]> record) {
+        if (origin.sourceOffset() != lastOffset) {
+            lastOffset = origin.sourceOffset();
+            offsets.put(new SourceEvent.Offset(origin.sourcePartition(), lastOffset));
         }
-        if (record == null || offset.sourceOffset() != lastOffset) {
+        counters.in(1);
+        uncommittedTopics.add(record.topic());
+        if (group != null) {
+            record.headers().add(group);
+        }
+        changes.add(new Row(origin, record));
+    }
+
+    @Override
+    public void store(SourceEvent.Offset offset) {
+        if (!offsets.has(offset)) {
+            lastOffset = offset.value();
             offsets.put(offset);
-            lastOffset = offset.sourceOffset();
+            changes.add(new Move(offset));
         }
-        if (record != null) {
-            counters.in(1);
-            uncommittedTopics.add(record.topic());
-            if (group != null) {
-                record.headers().add(group);
-            }
-        }
-        changes.add(new Change(offset, record));
     }
 
     @Override
@@ -116,8 +125,8 @@ public final class MirrorOutbox implements MirrorOutput {
     void settle() {
         mustCommit = true;
         if (group != null) {
-            counters.dropped((int)
-                    changes.stream().filter(change -> change.record() != null).count());
+            counters.dropped(
+                    (int) changes.stream().filter(Row.class::isInstance).count());
             changes.clear();
             group = null;
             lastOffset = null;
@@ -161,15 +170,15 @@ public final class MirrorOutbox implements MirrorOutput {
     }
 
     private void send(Change change) {
-        if (change.record() == null) {
-            delivery.drop(change.offset());
-        } else {
-            topics.ensure(change.record().topic());
-            delivery.send(change.offset(), change.record());
-            topicsInUse.add(change.record().topic());
-            if (change.record().value() == null
-                    && change.record().headers().lastHeader(TableDescription.HEADER) != null) {
-                counters.ledger().onEmptyTable(change.record().topic());
+        if (change instanceof Move move) {
+            delivery.store(move.offset());
+        } else if (change instanceof Row row) {
+            ProducerRecord<byte[], byte[]> record = row.record();
+            topics.ensure(record.topic());
+            delivery.send(row.origin(), record);
+            topicsInUse.add(record.topic());
+            if (record.value() == null && record.headers().lastHeader(TableDescription.HEADER) != null) {
+                counters.ledger().onEmptyTable(record.topic());
             }
         }
     }

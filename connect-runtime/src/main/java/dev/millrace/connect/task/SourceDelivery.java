@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.SourceEvent;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
@@ -26,6 +27,9 @@ public interface SourceDelivery {
 
     /** Skips a dropped or failed record: nothing is written, but its offset counts. */
     void drop(SourceRecord original);
+
+    /** Stores an offset that no record carries, once the earlier records of its partition are written. */
+    void store(SourceEvent.Offset offset);
 
     /** Marks the end of a batch. */
     void batchEnded(long nowMs);

@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
@@ -22,13 +23,18 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
      * @param predicate null to transform all records
      * @param negate whether to transform the records that don't match the predicate
      * @param type the class to name in errors, since the transformation may be a proxy
+     * @param function applies the transformation, without the cost of a proxy
      */
     public record Link<R extends ConnectRecord<R>>(
-            Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate, Class<?> type)
+            Transformation<R> transformation,
+            @Nullable Predicate<R> predicate,
+            boolean negate,
+            Class<?> type,
+            UnaryOperator<R> function)
             implements Function<R, @Nullable R> {
         @Override
         public @Nullable R apply(R record) {
-            return predicate == null || predicate.test(record) != negate ? transformation.apply(record) : record;
+            return predicate == null || predicate.test(record) != negate ? function.apply(record) : record;
         }
     }
 

@@ -4,9 +4,10 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.LongConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,10 +39,11 @@ public final class WorkerSourceTask implements WorkerTask {
     private final LongConsumer topicCheck;
     private final Vitals vitals;
 
-    /** The number of records in the last poll that only carry an offset. They have no topic. */
-    private int bareOffsets;
+    /** The events of the last poll that are not sent whole. */
+    private final Queue<SourceEvent> batch = new ArrayDeque<>();
+    /** The remaining rows of the first of these events; null before it is begun. */
+    private @Nullable Iterator<SourceRecord> rows;
 
-    private @Nullable Iterator<SourceRecord> batch;
     private @Nullable SourceRecord unsent;
 
     /** The topic of the last record, which is known to exist and to be noted as used. */
@@ -74,7 +76,7 @@ public final class WorkerSourceTask implements WorkerTask {
         delivery.throwIfFailed();
         topicCheck.accept(nowMs);
         if (pause) {
-            if (!paused && batch == null) {
+            if (!paused && batch.isEmpty()) {
                 delivery.pause(nowMs);
                 paused = true;
             }
@@ -84,9 +86,8 @@ public final class WorkerSourceTask implements WorkerTask {
         } else {
             paused = false;
         }
-        Iterator<SourceRecord> records = batch;
-        if (records == null) {
-            List<SourceRecord> polled = poll();
+        if (batch.isEmpty()) {
+            List<SourceEvent> polled = poll();
             if (polled == null || polled.isEmpty()) {
                 if (polled != null) {
                     delivery.batchEnded(nowMs);
@@ -98,18 +99,21 @@ public final class WorkerSourceTask implements WorkerTask {
                 }
                 return 0;
             }
-            delivery.batchBegan(nowMs, polled.size());
+            int count = polled.stream()
+                    .mapToInt(event -> event instanceof SourceEvent.Rows some
+                            ? some.records().size()
+                            : 0)
+                    .sum();
+            delivery.batchBegan(nowMs, count);
             settings.counters().idle(false);
             vitals.onBusy();
-            settings.counters().in(polled.size() - bareOffsets);
-            records = polled.iterator();
-            batch = records;
+            settings.counters().in(count);
+            batch.addAll(polled);
         }
-        if (!send(records)) {
+        if (!sendBatch()) {
             updateCounters(false);
             return SEND_RETRY_MS;
         }
-        batch = null;
         delivery.batchEnded(nowMs);
         updateCounters(false);
         return 0;
@@ -119,14 +123,17 @@ public final class WorkerSourceTask implements WorkerTask {
         settings.counters().idle(nothingCame && delivery.uncommitted() == 0);
     }
 
-    private @Nullable List<SourceRecord> poll() {
+    /** Returns null if nothing has come. An empty list is a batch too, after which a connector may have its transaction ended. */
+    private @Nullable List<SourceEvent> poll() {
         pollFailed = false;
-        bareOffsets = 0;
         vitals.onCall(Vitals.Call.POLL);
         try {
-            return settings.task() instanceof TableSourceTask tables
-                    ? recordsOf(tables.read())
-                    : settings.task().poll();
+            if (settings.task() instanceof TableSourceTask tables) {
+                List<SourceEvent> events = tables.read();
+                return events.isEmpty() ? null : events;
+            }
+            List<SourceRecord> records = settings.task().poll();
+            return records == null ? null : SourceEvent.ofRows(records);
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             pollFailed = true;
@@ -141,20 +148,24 @@ public final class WorkerSourceTask implements WorkerTask {
         }
     }
 
-    private @Nullable List<SourceRecord> recordsOf(List<SourceEvent> events) {
-        List<SourceRecord> records = new ArrayList<>();
-        for (SourceEvent event : events) {
-            if (event instanceof SourceEvent.Offset offset) {
-                bareOffsets++;
-                records.add(new SourceRecord(offset.partition(), offset.value(), null, null, null));
-            } else {
-                records.addAll(((SourceEvent.Rows) event).records());
+    /** Returns false if the producer can't take the rest now. */
+    private boolean sendBatch() {
+        for (; !batch.isEmpty(); batch.remove()) {
+            if (batch.element() instanceof SourceEvent.Offset offset) {
+                delivery.store(offset);
+                continue;
             }
+            if (rows == null) {
+                rows = ((SourceEvent.Rows) batch.element()).records().iterator();
+            }
+            if (!send(rows)) {
+                return false;
+            }
+            rows = null;
         }
-        return events.isEmpty() ? null : records;
+        return true;
     }
 
-    /** Sends records. Returns false if the producer can't take the rest now. */
     private boolean send(Iterator<SourceRecord> records) {
         while (unsent != null || records.hasNext()) {
             SourceRecord record = unsent != null ? unsent : records.next();
@@ -175,10 +186,6 @@ public final class WorkerSourceTask implements WorkerTask {
     }
 
     private void process(SourceRecord record) {
-        if (bareOffsets > 0 && record.topic() == null) {
-            delivery.drop(record);
-            return;
-        }
         ErrorHandler errors = settings.errors();
         SourceDeadLetters queue = settings.deadLetters();
         errors.processing(record);

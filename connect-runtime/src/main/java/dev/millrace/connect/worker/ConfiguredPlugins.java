@@ -297,7 +297,11 @@ public final class ConfiguredPlugins {
             transformation.configure(own);
             Predicate<R> condition = predicate == null ? null : this.<R>predicate(predicate, connectorConfig);
             links.add(new Transformations.Link<R>(
-                    transformation, condition, negate, PluginProxy.classOf(transformation)));
+                    transformation,
+                    condition,
+                    negate,
+                    PluginProxy.classOf(transformation),
+                    PluginProxy.applyOf(transformation)));
         }
         return new Transformations<>(links);
     }

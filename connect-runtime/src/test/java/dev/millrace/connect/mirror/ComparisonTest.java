@@ -175,7 +175,7 @@ class ComparisonTest {
     @Test
     void a_table_to_resend_gets_all_rows_once_and_those_without_a_key_are_deleted_first() {
         round("1=bolt", "nut", "nut");
-        offsets.put(new SourceRecord(MirrorOffsets.resendPartition("t"), Map.of("due", true), null, null, null));
+        offsets.put(new SourceEvent.Offset(MirrorOffsets.resendPartition("t"), Map.of("due", true)));
 
         assertThat(round("1=bolt", "nut", "nut")).containsExactly("-#1", "-#0", "1=bolt", "nut", "nut");
         assertThat(round("1=bolt", "nut", "nut")).isEmpty();
@@ -184,7 +184,7 @@ class ComparisonTest {
     @Test
     void an_offset_of_the_connector_is_no_topic() {
         round("1=bolt");
-        offsets.put(new SourceRecord(Map.of(Mirror.PARTITION, "#settings"), Map.of("digest", "a"), null, null, null));
+        offsets.put(new SourceEvent.Offset(Map.of(Mirror.PARTITION, "#settings"), Map.of("digest", "a")));
         offsets.onCommit();
 
         assertThat(offsets.topics()).containsExactly("t");

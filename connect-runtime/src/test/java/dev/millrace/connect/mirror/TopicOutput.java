@@ -2,6 +2,7 @@ package dev.millrace.connect.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,14 +21,16 @@ final class TopicOutput implements MirrorOutput {
     }
 
     @Override
-    public void accept(SourceRecord offset, ProducerRecord<byte[], byte[]> record) {
+    public void accept(SourceRecord origin, ProducerRecord<byte[], byte[]> record) {
+        store(new SourceEvent.Offset(origin.sourcePartition(), origin.sourceOffset()));
+        topic.append(record);
+        sent.add(record.value() == null ? "-" + new String(record.key(), UTF_8) : new String(record.value(), UTF_8));
+    }
+
+    @Override
+    public void store(SourceEvent.Offset offset) {
         offsets.put(offset);
         offsets.onCommit();
-        if (record != null) {
-            topic.append(record);
-            sent.add(
-                    record.value() == null ? "-" + new String(record.key(), UTF_8) : new String(record.value(), UTF_8));
-        }
     }
 
     @Override

@@ -107,8 +107,7 @@ class MirrorSinkTaskTest {
                         "earliest"),
                 consumer,
                 new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted)),
-                new Transformations<>(
-                        List.of(new Transformations.Link<>(new Filter(unwanted), null, false, Filter.class))),
+                new Transformations<>(List.of(Links.of(new Filter(unwanted)))),
                 new Converters(
                         new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),
                 topic -> {},

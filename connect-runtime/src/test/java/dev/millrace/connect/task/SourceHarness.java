@@ -59,7 +59,7 @@ final class SourceHarness {
     }
 
     void transform(Transformation<SourceRecord> transformation) {
-        links.add(new Transformations.Link<>(transformation, null, false, transformation.getClass()));
+        links.add(Links.of(transformation));
     }
 
     List<String> sentValues() {

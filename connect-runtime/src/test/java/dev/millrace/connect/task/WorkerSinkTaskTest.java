@@ -301,7 +301,7 @@ class WorkerSinkTaskTest {
 
         @Test
         void drops_what_a_transformation_drops() {
-            links.add(new Transformations.Link<SinkRecord>(new DropAll<SinkRecord>(), null, false, DropAll.class));
+            links.add(Links.of(new DropAll<SinkRecord>()));
             build();
             start();
             arrive("1");
@@ -795,8 +795,7 @@ class WorkerSinkTaskTest {
         @Test
         void leaves_a_record_unread_whose_conversion_it_was_to_retry() {
             tolerant = true;
-            links.add(new Transformations.Link<SinkRecord>(
-                    new FailTransiently<SinkRecord>(), null, false, FailTransiently.class));
+            links.add(Links.of(new FailTransiently<SinkRecord>()));
             build();
             start();
             arrive("1");

@@ -1,0 +1,15 @@
+package dev.millrace.connect.task;
+
+import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.transforms.Transformation;
+
+/** Makes links without a predicate. */
+final class Links {
+
+    private Links() {}
+
+    static <R extends ConnectRecord<R>> Transformations.Link<R> of(Transformation<R> transformation) {
+        return new Transformations.Link<>(
+                transformation, null, false, transformation.getClass(), transformation::apply);
+    }
+}
