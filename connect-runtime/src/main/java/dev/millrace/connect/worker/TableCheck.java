@@ -203,7 +203,7 @@ public final class TableCheck {
         Map<String, String> config = FormerSettings.renamed(plugin, secrets.resolveToValidate(raw));
         return calls.call(plugin, method, config, () -> {
             try {
-                return question.apply(plugin.newInstance(role), config);
+                return question.apply(role.cast(plugin.newInstance(Connector.class)), config);
             } catch (RuntimeException | LinkageError e) {
                 throw new ConnectException(secrets.hide(Problem.from(e).toString()), e);
             }
