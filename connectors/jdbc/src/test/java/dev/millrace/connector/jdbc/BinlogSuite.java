@@ -229,6 +229,21 @@ abstract class BinlogSuite extends BinlogFixture {
     }
 
     @Test
+    void a_new_partition_continues_the_version_of_its_table() throws Exception {
+        sql(
+                "create table `a-b` (id int primary key) partition by list (id) (partition a values in (1), partition b values in (2))");
+        TableName table = TableName.in(texts("select database()").get(0), "a-b");
+        BinlogReader reader = begin();
+        String former = reader.log.versions().get(table).definition();
+
+        sql("alter table `a-b` add partition (partition c values in (3))", "insert into `a-b` values (3)");
+
+        assertThat(reader.read()).containsExactly("a-b +3");
+        assertThat(resume(reader).log.hasOnlyNewPartitions(table, former::equals))
+                .isTrue();
+    }
+
+    @Test
     void old_rows_are_not_read_with_new_columns_of_the_same_types() throws Exception {
         sql("create table u (id int primary key)");
         BinlogReader reader = begin();

@@ -112,6 +112,57 @@ class MariaDbLogTest extends LogFixture {
         assertThat(words(run())).isEqualTo("READ_AMID_CHANGES c=3 COMPARE_ASIDE");
     }
 
+    private void createPartitions() {
+        sql(
+                "create or replace table t (id int primary key, v int) partition by range (id) (partition a values less than (10), partition b values less than (20))",
+                "insert into t values (1, 1), (11, 1)");
+    }
+
+    @Test
+    void a_new_partition_is_no_reason_to_read_the_others() {
+        createPartitions();
+        run();
+        Awaitility.await().until(() -> !database.select("select now()")
+                .mapTo(String.class)
+                .one()
+                .equals(creationTime()));
+
+        sql("alter table t add partition (partition z values less than maxvalue)", "insert into t values (21, 2)");
+        assertThat(words(until("21=2"))).isEqualTo("21=2");
+
+        source.close();
+        sql(
+                "alter table t reorganize partition z into (partition c values less than (30), partition z values less than maxvalue)",
+                "insert into t values (31, 3)");
+        assertThat(words(run())).isEqualTo("31=3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drop partition b", "truncate partition b", "exchange partition b with table e"})
+    void other_changes_of_partitions_are_read(String change) {
+        createPartitions();
+        sql("create table e (id int primary key, v int)");
+        run();
+        source.close();
+
+        sql("alter table t " + change, "alter table t add partition (partition c values less than (30))");
+
+        assertThat(words(run())).isEqualTo("READ_AMID_CHANGES 1=1 COMPARE_ASIDE");
+    }
+
+    @Test
+    void a_new_partition_does_not_hide_a_dump_that_was_restored_past_the_log() {
+        createPartitions();
+        run();
+        source.close();
+
+        sql("set sql_log_bin = 0");
+        createPartitions();
+        sql("set sql_log_bin = 1", "alter table t add partition (partition c values less than (30))");
+
+        assertThat(words(run())).isEqualTo("READ_AMID_CHANGES 1=1 11=1 COMPARE_ASIDE");
+    }
+
     private String creationTime() {
         return database.select(
                         "select create_time from information_schema.tables where table_schema = database() and table_name = 't'")

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.jdbi.v3.core.mapper.RowMapper;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,8 @@ final class Layouts {
             FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ?""";
 
     private static final String ENGINES = """
-            SELECT TABLE_NAME, IF(TABLE_TYPE = 'BASE TABLE', COALESCE(ENGINE, ''), TABLE_TYPE), CONCAT_WS('', CREATE_TIME)
+            SELECT TABLE_NAME, IF(TABLE_TYPE = 'BASE TABLE', COALESCE(ENGINE, ''), TABLE_TYPE), CONCAT_WS('', CREATE_TIME),
+                CREATE_OPTIONS LIKE '%partitioned%'
             FROM information_schema.TABLES WHERE TABLE_SCHEMA = ?""";
 
     /** @param digest of the table's name and columns; short, since each position has those of all tables */
@@ -48,15 +51,16 @@ final class Layouts {
 
     private record Entry(TableName table, DeclaredColumn column, String traits) {}
 
-    private record Storage(String engine, String createdAt) {
-        static final Storage USUAL = new Storage("InnoDB", "");
+    private record Storage(String engine, String createdAt, boolean isPartitioned) {
+        static final Storage USUAL = new Storage("InnoDB", "", false);
     }
 
     private final Server server;
-    private final Map<TableName, Storage> engines = new HashMap<>();
+    private Map<TableName, Storage> engines = Map.of();
     private Map<TableName, Layout> tables = Map.of();
     private Set<TableName> selected = Set.of();
     private @Nullable Cascades cascades;
+    private @Nullable Map<TableName, List<Long>> partitionIds;
     private Place readAt = Place.NONE;
     private long readNanos = System.nanoTime();
     private long movedNanos = readNanos;
@@ -80,6 +84,7 @@ final class Layouts {
     void forget() {
         readAt = Place.NONE;
         cascades = null;
+        partitionIds = null;
     }
 
     /** Returns the tables of the connection's database, and of those with a selected table. */
@@ -97,16 +102,19 @@ final class Layouts {
                     (row, context) -> row.getString(1)));
             selected.forEach(table -> databases.add(table.parts().get(0)));
             tables = new HashMap<>();
-            engines.clear();
+            Map<TableName, Storage> before = engines;
+            engines = new HashMap<>();
             for (String database : databases) {
                 tables.putAll(read("", database));
                 server.list(
                                 ENGINES,
-                                (row, context) ->
-                                        Map.entry(row.getString(1), new Storage(row.getString(2), row.getString(3))),
+                                (row, context) -> Map.entry(
+                                        row.getString(1),
+                                        new Storage(row.getString(2), row.getString(3), row.getBoolean(4))),
                                 database)
                         .forEach(table -> engines.put(TableName.in(database, table.getKey()), table.getValue()));
             }
+            partitionIds = engines.equals(before) ? partitionIds : null;
             readAt = end;
             readNanos = nowNanos;
         }
@@ -170,19 +178,41 @@ final class Layouts {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The catalog has no identity of a table. Its time of creation shows a restored dump, which may be kept out of the log. */
     Map<TableName, TableVersion> versions() {
         Map<TableName, TableVersion> versions = new HashMap<>();
         present()
                 .forEach((table, layout) -> versions.put(
-                        table,
-                        new TableVersion(
-                                "",
-                                layout.digest()
-                                        + engines.getOrDefault(table, Storage.USUAL)
-                                                .createdAt(),
-                                obstacle(table, layout))));
+                        table, new TableVersion("", definition(table, partitionIds(table)), obstacle(table, layout))));
         return versions;
+    }
+
+    /**
+     * The catalog has no identity of a table. Its time of creation shows a restored dump, which may be kept out of the log. Each new
+     * partition changes that time too, so the numbers of the partitions take its place where they are known.
+     */
+    private String definition(TableName table, List<Long> partitions) {
+        return tables.getOrDefault(table, Layout.MISSING).digest()
+                + (partitions.isEmpty()
+                        ? engines.getOrDefault(table, Storage.USUAL).createdAt()
+                        : partitions);
+    }
+
+    /** The log tells if a new partition has brought rows. Without any number, the former version is one by the time of creation. */
+    boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) {
+        List<Long> ids = partitionIds(table);
+        return IntStream.range(0, ids.size())
+                .anyMatch(count -> isFormer.test(definition(table, ids.subList(0, count))));
+    }
+
+    /** The server visits all its tables for these numbers, so they are kept until the catalog changes. */
+    private List<Long> partitionIds(TableName table) {
+        if (!engines.getOrDefault(table, Storage.USUAL).isPartitioned()) {
+            return List.of();
+        }
+        if (partitionIds == null) {
+            partitionIds = PartitionIds.read(server);
+        }
+        return partitionIds.getOrDefault(server.folded(table), List.of());
     }
 
     private @Nullable String obstacle(TableName table, Layout layout) {

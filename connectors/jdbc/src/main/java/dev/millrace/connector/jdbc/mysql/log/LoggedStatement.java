@@ -33,6 +33,9 @@ final class LoggedStatement {
         KEEPS_ROWS(
                 "(CREATE( OR REPLACE)?|ALTER|DROP) (ALGORITHM|DEFINER|VIEW|TRIGGER|PROCEDURE|FUNCTION|EVENT|TEMPORARY"
                         + "|((UNIQUE|FULLTEXT|SPATIAL) )?INDEX(?! .?PRIMARY))\\b"),
+        /** New ranges must cover those that they replace. New lists need not, and the server then drops rows. */
+        NEW_PARTITION("ALTER (ONLINE )?TABLE " + Names.TABLE + " ((ALGORITHM|LOCK)[\\s=]++\\w++\\s*,\\s*)*+"
+                + "(ADD PARTITION|REORGANIZE PARTITION [^(]++\\(\\s*PARTITION \\S++ VALUES LESS THAN)\\b"),
         DEFINITION("(CREATE|ALTER|DROP|RENAME|TRUNCATE|REPAIR)\\b"),
         /** Triggers, views and functions can lead it to any table. */
         WRITE("");

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,6 +87,11 @@ public final class MySqlLog implements ChangeLog {
     @Override
     public Map<TableName, TableVersion> versions() {
         return layouts().versions();
+    }
+
+    @Override
+    public boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) {
+        return layouts().hasOnlyNewPartitions(table, isFormer);
     }
 
     @Override

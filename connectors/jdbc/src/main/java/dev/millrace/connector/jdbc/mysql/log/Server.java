@@ -190,6 +190,15 @@ final class Server {
         return Long.parseLong(pairs("SHOW BINARY LOGS").getOrDefault(file, "-1"));
     }
 
+    /** Returns the numbers of InnoDB's tables and partitions by their names; none if the user may not see them. */
+    Map<String, String> innoDbTables() {
+        boolean hasOldName =
+                isMariaDb() || variables.getOrDefault("version", "").startsWith("5.");
+        String query = "SELECT NAME, MAX(TABLE_ID) FROM information_schema.%s GROUP BY HEX(NAME), NAME"
+                .formatted(hasOldName ? "INNODB_SYS_TABLES" : "INNODB_TABLES");
+        return session.database().unlessRefused(() -> pairs(query)).orElse(Map.of());
+    }
+
     GtidSet parse(String gtids) {
         return isMariaDb() ? new MariadbGtidSet(gtids) : new GtidSet(gtids);
     }

@@ -283,7 +283,7 @@ final class Transactions {
             case XA_ROLLBACK -> prepared.remove(statement.subject());
             case TRUNCATE -> onTruncate(Set.of(tables.folded(statement.table())), event);
             case CREATE_TABLE -> onDefinition(tables.folded(statement.table())::equals);
-            case KEEPS_ROWS -> ready.add(new LogEvent.Altered());
+            case KEEPS_ROWS, NEW_PARTITION -> ready.add(new LogEvent.Altered());
             case DEFINITION -> onDefinition(statement.mayName());
             case CREATE_FROM_QUERY -> onDefinition(table -> true);
             case WRITE ->

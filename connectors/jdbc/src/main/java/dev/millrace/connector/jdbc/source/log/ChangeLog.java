@@ -36,9 +36,7 @@ public interface ChangeLog extends AutoCloseable {
      *
      * @param isFormer recognizes the former {@link TableVersion#definition}
      */
-    default boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) throws SQLException {
-        return false;
-    }
+    boolean hasOnlyNewPartitions(TableName table, Predicate<String> isFormer) throws SQLException;
 
     /** Makes the server log these tables, as far as that is safe. Called again after each change of the {@link #versions}. */
     void select(Set<TableName> tables) throws SQLException;

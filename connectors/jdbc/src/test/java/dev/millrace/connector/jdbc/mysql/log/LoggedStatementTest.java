@@ -19,7 +19,10 @@ class LoggedStatementTest {
         INSERT INTO mysql.rds_heartbeat2 VALUES (1)         | HARMLESS
         create table u (`select` int)                       | CREATE_TABLE
         create table u (a int) select f()                   | CREATE_FROM_QUERY
-        analyze delete from t                               | WRITE
+        alter table t add partition partitions 2            | NEW_PARTITION
+            alter table t add partition_id int                  | DEFINITION
+            alter table t reorganize partition a into (partition b values in (1)) | DEFINITION
+            analyze delete from t                               | WRITE
         SELECT f()                                          | WRITE
         """)
     void a_statement_has_a_kind(String sql, LoggedStatement.Kind kind) {
