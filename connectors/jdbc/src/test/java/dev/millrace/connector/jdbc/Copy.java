@@ -3,8 +3,13 @@ package dev.millrace.connector.jdbc;
 import dev.millrace.connector.contract.LoggedWarnings;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.rows.ValueException;
+import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.type.LogicalType;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -106,6 +111,16 @@ final class Copy implements AutoCloseable {
                 schema,
                 new Struct(schema).put("id", id).put("v", value),
                 headers);
+        return this;
+    }
+
+    /** Adds a change of the table t, whose only column is a decimal of any scale. */
+    Copy addDecimalKey(String number, boolean deletes) throws ValueException {
+        Schema decimal =
+                ConnectTypes.builder(LogicalType.VARIABLE_SCALE_DECIMAL).build();
+        Schema schema = SchemaBuilder.struct().field("id", decimal).build();
+        Struct row = new Struct(schema).put("id", ConnectValues.toConnect(decimal, new BigDecimal(number)));
+        add("t", schema, row, deletes ? null : schema, deletes ? null : row, new ConnectHeaders());
         return this;
     }
 

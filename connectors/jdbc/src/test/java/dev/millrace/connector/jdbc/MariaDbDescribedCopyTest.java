@@ -107,4 +107,23 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
 
         assertThat(rows("select v, stage from t order by id")).containsExactly("é NEW", "🙂 NEW");
     }
+
+    @Test
+    void changes_find_their_rows_after_a_column_of_decimals_has_become_text() throws ValueException {
+        String third = "0." + "3".repeat(31);
+        for (String number : List.of("0", "100", "2.50", "7.0", third, "0", "100", "2.50")) {
+            copy.addDecimalKey(number, false).write();
+        }
+        copy.addDecimalKey("7.0", true).write();
+
+        assertThat(Copy.texts(copy.to, "select id from t")).containsExactlyInAnyOrder("0", "100", "2.5", third);
+    }
+
+    @Test
+    void a_text_column_of_the_user_gets_the_trailing_zeros_of_a_decimal() throws ValueException {
+        copy.to.execute("create table t (id varchar(20) primary key)");
+        copy.addDecimalKey("2.50", false).write();
+
+        assertThat(Copy.texts(copy.to, "select id from t")).containsExactly("2.50");
+    }
 }

@@ -308,6 +308,11 @@ public abstract class Engine {
         return " DEFAULT (" + expression + ")";
     }
 
+    /** Returns the clause that lets a column of a declared type be null, where it needs one. */
+    public String nullClause(String type) {
+        return "";
+    }
+
     public String currentTimestamp() {
         return "CURRENT_TIMESTAMP";
     }

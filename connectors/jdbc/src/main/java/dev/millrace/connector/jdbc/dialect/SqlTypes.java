@@ -123,8 +123,8 @@ public interface SqlTypes {
         return false;
     }
 
-    /** Returns whether text columns get decimals of any scale without trailing zeros, so that 2.50 finds its row after its column has become text. */
-    default boolean trimsDecimalText() {
+    /** Returns whether a text column gets decimals of any scale without trailing zeros, so that 2.50 finds its row after its column has become text. */
+    default boolean trimsDecimalText(ColumnType column) {
         return false;
     }
 

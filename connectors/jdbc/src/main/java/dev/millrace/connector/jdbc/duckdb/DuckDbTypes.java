@@ -164,7 +164,7 @@ final class DuckDbTypes implements SqlTypes {
     }
 
     @Override
-    public boolean trimsDecimalText() {
+    public boolean trimsDecimalText(ColumnType column) {
         return true;
     }
 

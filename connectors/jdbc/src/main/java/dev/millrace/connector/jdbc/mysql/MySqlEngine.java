@@ -70,9 +70,10 @@ final class MySqlEngine extends Engine {
     @Override
     public String columnsQuery() {
         return """
-                SELECT COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE = 'YES', COLUMN_DEFAULT IS NOT NULL OR EXTRA LIKE '%auto_increment%',
+                SELECT COLUMN_NAME, CONCAT(COLUMN_TYPE, IF(COLLATION_NAME IS NOT NULL AND COLUMN_COMMENT LIKE '%$TRIMMED', '$TRIMMED', '')),
+                    IS_NULLABLE = 'YES', COLUMN_DEFAULT IS NOT NULL OR EXTRA LIKE '%auto_increment%',
                   EXTRA LIKE '%VIRTUAL%' OR EXTRA LIKE '%STORED%' OR EXTRA LIKE '%PERSISTENT%', FALSE, COLUMN_KEY = 'PRI'
-                FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""";
+                FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? ORDER BY ORDINAL_POSITION""".replace("$TRIMMED", MySqlTypes.TRIMMED);
     }
 
     @Override
@@ -292,6 +293,12 @@ final class MySqlEngine extends Engine {
         return isPlain ? " DEFAULT " + expression : super.defaultClause(expression);
     }
 
+    /** Older servers would store the present time for null in a plain timestamp. */
+    @Override
+    public String nullClause(String type) {
+        return type.startsWith("timestamp") ? " NULL" : "";
+    }
+
     @Override
     public String currentTimestamp() {
         return "CURRENT_TIMESTAMP(6)";
@@ -390,10 +397,16 @@ final class MySqlEngine extends Engine {
         Map<String, String> clauses = clauses(item, SqlTokens.of(item, syntax));
         boolean isText = type.matches("(?is)\\w*(CHAR|TEXT|ENUM|SET)\\b.*");
         String collation = !isText || type.contains("CHARACTER SET") ? "" : joined(clauses, "CHARACTER", "COLLATE");
+        boolean trims = isText && column.type().name().equals(ANY_SCALE);
+        if (trims) {
+            clauses.put(
+                    "COMMENT",
+                    clauses.getOrDefault("COMMENT", "COMMENT ''").replaceFirst("'$", MySqlTypes.TRIMMED + "'"));
+        }
         String rest =
                 joined(clauses, "NOT", "NULL", "DEFAULT", "ON", "AUTO_INCREMENT", "INVISIBLE", "COMMENT", "CHECK");
         execute(handle, String.join(" ", "ALTER TABLE", dialect.quote(table), "MODIFY", name, type, collation, rest));
-        if (column.type().name().equals(ANY_SCALE)) {
+        if (trims) {
             trimZeros(handle, table, column, type);
         }
     }

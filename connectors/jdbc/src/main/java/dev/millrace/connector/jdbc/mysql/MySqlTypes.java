@@ -39,6 +39,9 @@ final class MySqlTypes implements SqlTypes {
 
     static final SqlTypes INSTANCE = new MySqlTypes();
 
+    /** Ends the comment of a text column that has grown from decimals of any scale. Other text columns get a decimal's own digits. */
+    static final String TRIMMED = "(decimals without trailing zeros)";
+
     private static final int PRECISION_MAX = 65;
     private static final int SCALE_MAX = 30;
     private static final int MARIADB_SCALE_MAX = 38;
@@ -102,6 +105,10 @@ final class MySqlTypes implements SqlTypes {
     /** Names are in upper case, but for the labels of an enum. */
     @Override
     public ColumnType existing(String declaration) {
+        if (declaration.endsWith(TRIMMED)) {
+            ColumnType text = existing(declaration.replace(TRIMMED, ""));
+            return ColumnType.of(text.kind(), text.name(), text.size(), ColumnType.ANY_SCALE);
+        }
         String name = declaration.toUpperCase(Locale.ROOT);
         ColumnType type = name.startsWith("TINYINT(1)") ? ColumnType.of(Kind.BOOLEAN, name) : TABLE.existing(name);
         return type.kind() == Kind.ENUM ? ColumnType.of(Kind.ENUM, declaration) : type;
@@ -247,6 +254,11 @@ final class MySqlTypes implements SqlTypes {
     @Override
     public boolean holdsDocuments(ColumnType column) {
         return column.kind() == Kind.JSON || column.name().equals("LONGTEXT");
+    }
+
+    @Override
+    public boolean trimsDecimalText(ColumnType column) {
+        return column.scale() == ColumnType.ANY_SCALE;
     }
 
     /** MySQL keeps whole numbers of 64 bits. It reads others into doubles, and not always into the nearest. MariaDB has no such column. */

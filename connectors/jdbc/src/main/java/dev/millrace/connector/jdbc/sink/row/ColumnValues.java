@@ -182,7 +182,7 @@ final class ColumnValues {
             case FLOAT64 -> signed(Numbers.toFloat64(number(column, value)));
             case BOOLEAN -> Boolean.valueOf(Conversions.toBoolean(value));
             case TEXT, PADDED_TEXT ->
-                value instanceof Boolean && schema != null ? value : text(column, trimmed(schema, value));
+                value instanceof Boolean && schema != null ? value : text(column, trimmed(column, schema, value));
             case BYTES, PADDED_BYTES -> bytes(column, value);
             case BITS -> bits(column, value);
             case DATE, TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> times.fit(column, value);
@@ -202,8 +202,8 @@ final class ColumnValues {
         };
     }
 
-    private Object trimmed(@Nullable Schema schema, Object value) {
-        if (!(value instanceof BigDecimal number) || !types.trimsDecimalText()) {
+    private Object trimmed(ColumnType column, @Nullable Schema schema, Object value) {
+        if (!(value instanceof BigDecimal number) || !types.trimsDecimalText(column)) {
             return value;
         }
         boolean isVariable = ConnectTypes.logicalType(schema) == LogicalType.VARIABLE_SCALE_DECIMAL;

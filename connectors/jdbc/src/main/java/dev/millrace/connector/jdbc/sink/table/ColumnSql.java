@@ -29,9 +29,8 @@ record ColumnSql(String start, String value, String required, List<Omitted> omit
             Engine engine, boolean own, Column column, ColumnDefinition definition, String plainType, String table) {
         String name = engine.dialect().quote(column.name()) + " ";
         String place = table + "." + column.name();
-        // Older servers of MySQL's kind would store the present time for null in a plain timestamp.
-        String optional = definition.type().startsWith("timestamp") ? " NULL" : "";
-        String required = definition.required() || column.key() ? " NOT NULL" : optional;
+
+        String required = definition.required() || column.key() ? " NOT NULL" : engine.nullClause(definition.type());
         Map<String, List<Omitted>> types = new LinkedHashMap<>();
         if (own && engine.fragments().isType(definition.type())) {
             if (engine.fragments().isType(definition.collation())) {

@@ -474,7 +474,7 @@ public final class DescribedTables {
                         statements.attempt("ALTER TABLE " + engine.dialect().quote(table) + " ADD COLUMN "
                                         + (form.value().contains(" DEFAULT ")
                                                 ? form.text()
-                                                : form.start() + (form.start().contains(" timestamp") ? " NULL" : "")))
+                                                : form.start() + engine.nullClause(definition.type())))
                                 == null);
     }
 
