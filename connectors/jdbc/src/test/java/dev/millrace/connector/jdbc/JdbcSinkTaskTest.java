@@ -8,6 +8,8 @@ import static org.apache.kafka.connect.data.Schema.STRING_SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -791,7 +793,9 @@ class JdbcSinkTaskTest {
             Jdbi.open(file, "sa", "secret").close();
             assertThatThrownBy(() ->
                             start("connection.url", file, "connection.user", "sa", "connection.password", "wrong"))
-                    .hasMessage("connection.url: can't connect: wrong user name or password for " + file);
+                    .hasMessage("connection.url: can't connect: wrong user name or password for " + file)
+                    .extracting(e -> Problem.from(e).code())
+                    .isEqualTo(Code.ACCESS_DENIED);
         }
     }
 

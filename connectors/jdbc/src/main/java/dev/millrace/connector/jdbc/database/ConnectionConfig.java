@@ -205,7 +205,11 @@ public final class ConnectionConfig {
 
     /** Returns a failure of the database in one line for logs and users. */
     public String explain(SQLException failure) {
-        return dialect.explain(failure, url());
+        return switch (dialect.kindOf(failure)) {
+            case WRONG_LOGIN -> "wrong user name or password for " + dialect.shown(url());
+            case NO_UNIQUE_KEY -> Dialect.NO_UNIQUE_KEY.toString();
+            default -> dialect.explain(failure, url());
+        };
     }
 
     /** Finds the dialect. Messages show only the beginning of the URL, which may contain a password. */

@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.end.Trait;
-import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Text;
 import java.sql.BatchUpdateException;
@@ -341,11 +340,10 @@ public final class Database implements AutoCloseable {
         return problem(what, e).toException(shown(e));
     }
 
-    private Problem problem(Object what, JdbiException e) {
-        String reason = explain(e);
-        return reason.equals(Dialect.NO_UNIQUE_KEY.toString())
-                ? Problem.of(Code.MISSING_KEY, what, Dialect.NO_UNIQUE_KEY)
-                : Problem.of(isTransient(e) ? Code.UNREACHABLE : Code.OTHER, what, reason);
+    /** @param what precedes the database's reason, as a part for {@link Text#of} */
+    public Problem problem(Object what, JdbiException e) {
+        FailureKind kind = kindOf(e);
+        return Problem.of(kind.code(), what, kind == FailureKind.NO_UNIQUE_KEY ? Dialect.NO_UNIQUE_KEY : explain(e));
     }
 
     /**

@@ -73,11 +73,6 @@ public interface Dialect {
         return url;
     }
 
-    /** Returns whether a query has failed because one of its tables does not exist. */
-    default boolean isMissingTable(SQLException error) {
-        return "42S02".equals(error.getSQLState());
-    }
-
     /** Returns the catalog, and the statements that define tables. */
     Engine engine();
 

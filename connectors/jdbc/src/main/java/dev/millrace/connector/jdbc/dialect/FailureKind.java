@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.dialect;
 
+import dev.millrace.rows.contract.problem.Code;
 import java.sql.SQLException;
 
 /** The meaning of a database's error for the connectors. */
@@ -21,19 +22,28 @@ public enum FailureKind {
     VALUE,
     /** One row is refused for another reason, as by a trigger. */
     ROW,
+    /** The user name or the password is wrong. */
+    WRONG_LOGIN,
+    /** The user lacks a right, or may not log in. */
+    DENIED,
+    MISSING_TABLE,
+    /** An upsert finds no unique key on its columns. */
+    NO_UNIQUE_KEY,
     /** The failure concerns the table or the database, and a retry does not help. */
     OTHER;
 
     /** Returns the meaning of an error's SQLSTATE in standard SQL. */
     public static FailureKind ofState(SQLException failure) {
         String state = state(failure);
-        return switch (state.startsWith("23") ? state : state.substring(0, 2)) {
+        return switch (state.startsWith("23") || state.startsWith("42") ? state : state.substring(0, 2)) {
             case "08" -> TRANSIENT;
             case "22" -> VALUE;
             case "23502" -> NULL;
             case "23505" -> DUPLICATE_KEY;
             case "23001", "23503", "23506" -> FOREIGN_KEY;
+            case "28" -> WRONG_LOGIN;
             case "40" -> CONFLICT;
+            case "42S02" -> MISSING_TABLE;
             default -> state.startsWith("23") ? CONSTRAINT : OTHER;
         };
     }
@@ -51,11 +61,21 @@ public enum FailureKind {
 
     /** Returns whether only one record can't be written. */
     public boolean isOfRecord() {
-        return !isTransient() && this != OTHER;
+        return isOfConstraint() || this == NULL || this == VALUE || this == ROW;
     }
 
     /** Returns whether a key or a check has refused a row. */
     public boolean isOfConstraint() {
         return this == DUPLICATE_KEY || this == FOREIGN_KEY || this == CONSTRAINT;
+    }
+
+    /** Returns the code of such a failure, unless it is handled as that of one row. */
+    public Code code() {
+        return switch (this) {
+            case WRONG_LOGIN, DENIED -> Code.ACCESS_DENIED;
+            case MISSING_TABLE -> Code.MISSING_TABLE;
+            case NO_UNIQUE_KEY -> Code.MISSING_KEY;
+            default -> isTransient() ? Code.UNREACHABLE : Code.OTHER;
+        };
     }
 }

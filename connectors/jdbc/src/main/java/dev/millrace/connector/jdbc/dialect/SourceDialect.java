@@ -33,11 +33,6 @@ public interface SourceDialect {
 
     SqlTypes types();
 
-    /** Returns statements that prepare a new connection for reading. */
-    default List<String> setUp() {
-        return List.of();
-    }
-
     /**
      * Returns the survey of a table's column; null if its type holds all its values.
      *
@@ -90,7 +85,7 @@ public interface SourceDialect {
     }
 
     /**
-     * Returns a query that makes later queries of its transaction fail with SQLSTATE 42501 if policies would filter them; or null.
+     * Returns a query that makes later queries of its transaction fail as {@link FailureKind#DENIED} if policies would filter them; or null.
      * Its parameters are a table's schema and name. It returns no row if no policy can hide rows of that table.
      */
     default @Nullable String refusePoliciesQuery() {

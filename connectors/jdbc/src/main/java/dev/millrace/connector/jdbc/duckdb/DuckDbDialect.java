@@ -40,7 +40,8 @@ public final class DuckDbDialect implements Dialect {
             new Known(".*(Out of Memory|failed to pin block|could not allocate).*", FailureKind.OTHER, MEMORY),
             new Known("Transaction.*onflict.*|" + StagedWriter.NEEDS_MERGE, FailureKind.CONFLICT, "$0"),
             new Known("(Transaction|FATAL|INTERRUPT|IO Error: Could not write).*", FailureKind.TRANSIENT, "$0"),
-            new Known("Binder .*as conflict target.*", FailureKind.OTHER, NO_UNIQUE_KEY.toString()),
+            new Known("Binder .*as conflict target.*", FailureKind.NO_UNIQUE_KEY, "$0"),
+            new Known("Catalog Error: Table with name.*", FailureKind.MISSING_TABLE, "$0"),
             new Known("Binder .*catalog or (schema \".*?\").*", FailureKind.OTHER, "rename the file: $1 has its name"),
             new Known("Permission .*", FailureKind.OTHER, "$0; add ;enable_external_access=true to the URL"),
             new Known(".*Invalid result set", FailureKind.OTHER, "the query fails; run it in DuckDB to see why"),
@@ -63,11 +64,6 @@ public final class DuckDbDialect implements Dialect {
     @Override
     public Set<Trait> traits(String url) {
         return Set.of(Trait.IN_PROCESS, Trait.ONE_WRITER, Trait.REAL_DATES);
-    }
-
-    @Override
-    public boolean isMissingTable(SQLException error) {
-        return String.valueOf(error.getMessage()).startsWith("Catalog Error: Table with name");
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.end;
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.jdbc.source.TableFilter;
@@ -133,7 +134,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
     @Override
     public boolean isMissingTable(String url, SQLException error) {
         return dialect(url)
-                .map(dialect -> dialect.isMissingTable(error))
+                .map(dialect -> dialect.kindOf(error) == FailureKind.MISSING_TABLE)
                 .orElseGet(() -> SqlAccess.super.isMissingTable(url, error));
     }
 

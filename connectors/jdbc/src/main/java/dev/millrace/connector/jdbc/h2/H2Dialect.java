@@ -33,9 +33,10 @@ public final class H2Dialect implements Dialect {
     private static final int LOCK_TIMEOUT_MS = 4_000;
 
     private static final int DATABASE_ALREADY_OPEN = 90020;
-    private static final int WRONG_USER_OR_PASSWORD = 28000;
     private static final int DATABASE_NOT_FOUND = 90146;
     private static final int ADMIN_RIGHTS_REQUIRED = 90040;
+    private static final int NOT_ENOUGH_RIGHTS = 90096;
+    private static final int NO_TABLES_AT_ALL = 42104;
     private static final int URL_FORMAT = 90046;
     private static final int IMPLICIT_PATH = 90011;
     /**
@@ -77,11 +78,6 @@ public final class H2Dialect implements Dialect {
     public String urlForQueries(String url) {
         String anyCase = "CASE_INSENSITIVE_IDENTIFIERS"; // Otherwise a name without quotes is in upper case.
         return H2Url.of(url).value(anyCase) == null ? url.replaceFirst(";?$", ";") + anyCase + "=TRUE" : url;
-    }
-
-    @Override
-    public boolean isMissingTable(SQLException error) {
-        return String.valueOf(error.getSQLState()).matches("42S0[24]"); // The second is for an empty database.
     }
 
     @Override
@@ -232,7 +228,12 @@ public final class H2Dialect implements Dialect {
 
     @Override
     public FailureKind kindOf(SQLException failure) {
-        return TRANSIENT.contains(failure.getErrorCode()) ? FailureKind.TRANSIENT : FailureKind.ofState(failure);
+        int code = failure.getErrorCode();
+        return switch (code) {
+            case ADMIN_RIGHTS_REQUIRED, NOT_ENOUGH_RIGHTS -> FailureKind.DENIED;
+            case NO_TABLES_AT_ALL -> FailureKind.MISSING_TABLE;
+            default -> TRANSIENT.contains(code) ? FailureKind.TRANSIENT : FailureKind.ofState(failure);
+        };
     }
 
     @Override
@@ -241,7 +242,7 @@ public final class H2Dialect implements Dialect {
             case DATABASE_ALREADY_OPEN ->
                 "another process has the database of " + shown(url)
                         + " open; stop it, or add ;AUTO_SERVER=TRUE to the URL in both";
-            case WRONG_USER_OR_PASSWORD -> "wrong user name or password for " + shown(url);
+
             case DATABASE_NOT_FOUND ->
                 "there is no database at " + shown(url) + "; correct the URL, or create the database";
             // H2 puts the whole URL into these messages.

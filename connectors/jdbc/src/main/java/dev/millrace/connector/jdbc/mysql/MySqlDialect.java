@@ -72,7 +72,6 @@ public final class MySqlDialect implements Dialect {
             Set.of(1118, 1153, 1264, 1265, 1292, 1366, 1369, 1406, 1411, 1416, 1525, 1526);
 
     private static final int SEVERAL_ROWS = 1242;
-    private static final int ACCESS_DENIED = 1045;
     private static final int NO_DATABASE = 1049;
 
     @Override
@@ -129,7 +128,7 @@ public final class MySqlDialect implements Dialect {
 
     /**
      * Sets the session to UTC, in which no hour comes twice, and the strict mode, in which the server refuses values that
-     * don't fit instead of changing them.
+     * don't fit instead of changing them. It allows the zero dates that old tables hold.
      */
     @Override
     public List<String> setUp(ZoneId zone, int idleTimeoutMs) {
@@ -213,6 +212,8 @@ public final class MySqlDialect implements Dialect {
         }
         return switch (code) {
             case 1020, 1213 -> FailureKind.CONFLICT;
+            // A missing right, a refused host, an expired password or a locked account.
+            case 1044, 1130, 1142, 1143, 1227, 1698, 1820, 1862, 3118, 4151 -> FailureKind.DENIED;
             case 1062 -> FailureKind.DUPLICATE_KEY;
             case 1216, 1217, 1451, 1452 -> FailureKind.FOREIGN_KEY;
             case 1048, 1364 -> FailureKind.NULL;
@@ -227,7 +228,6 @@ public final class MySqlDialect implements Dialect {
             return "MySQL takes the password only encrypted; add sslMode=verify-full to the URL, or sslMode=trust in a trusted network";
         }
         return switch (failure.getErrorCode()) {
-            case ACCESS_DENIED -> "wrong user name or password for " + shown(url);
             case SEVERAL_ROWS ->
                 "the row would replace another row, which has the same value in a unique column, or a key that differs only in case,"
                         + " accents or blanks at the end; delete that row, or give the key the collation utf8mb4_nopad_bin (MySQL:"

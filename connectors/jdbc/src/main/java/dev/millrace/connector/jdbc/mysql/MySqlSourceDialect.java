@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,13 +29,6 @@ import org.jspecify.annotations.Nullable;
 record MySqlSourceDialect(SqlTypes types) implements SourceDialect {
     private static final Pattern ORDER_WITHOUT_LIMIT =
             Pattern.compile("(?is)\\bORDER\\s+BY\\b(?!.*\\b(LIMIT|FETCH|OFFSET|FOR|LOCK)\\b)");
-
-    /** By default, MySQL refuses to compare with the zero dates that old tables hold. */
-    @Override
-    public List<String> setUp() {
-        return List.of(
-                "SET SESSION sql_mode = REPLACE(REPLACE(@@sql_mode, 'NO_ZERO_DATE', ''), 'NO_ZERO_IN_DATE', '')");
-    }
 
     /** A BOOLEAN is a TINYINT(1), which may be unsigned. */
     @Override

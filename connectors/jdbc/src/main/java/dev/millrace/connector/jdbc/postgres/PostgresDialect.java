@@ -61,11 +61,6 @@ public final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public boolean isMissingTable(SQLException error) {
-        return "42P01".equals(error.getSQLState());
-    }
-
-    @Override
     public List<String> aliases() {
         return List.of("postgres");
     }
@@ -192,18 +187,23 @@ public final class PostgresDialect implements Dialect {
                 FailureKind.TRANSIENT;
             // A value of another type or too large for an index, a trigger, a view, or one key twice in an upsert.
             case "42804", "42846", "54000", "P0001", "44000", "21000" -> FailureKind.ROW;
+            // The driver reports a missing password as a failed connection, and PgBouncer does so for a wrong one.
+            case "08004", "08P01" ->
+                message(failure).matches(".*(password|authentication failed).*")
+                        ? FailureKind.DENIED
+                        : FailureKind.TRANSIENT;
+            case "42501" -> FailureKind.DENIED;
+            case "42P01" -> FailureKind.MISSING_TABLE;
+            case "42P10" -> FailureKind.NO_UNIQUE_KEY;
             default -> FailureKind.ofState(failure);
         };
     }
 
     @Override
     public String explain(SQLException failure, String url) {
-        return switch (FailureKind.state(failure)) {
-            case "28P01", "28000" -> "wrong user name or password for " + shown(url);
-            case "3D000" -> "there is no database at " + shown(url) + "; create it first";
-            case "42P10" -> NO_UNIQUE_KEY.toString();
-            default -> Printable.line(message(failure));
-        };
+        return FailureKind.state(failure).equals("3D000")
+                ? "there is no database at " + shown(url) + "; create it first"
+                : Printable.line(message(failure));
     }
 
     /**

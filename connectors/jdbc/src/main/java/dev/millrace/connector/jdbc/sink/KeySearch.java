@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.dialect.Dialect;
-import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
@@ -151,7 +150,8 @@ final class KeySearch {
             send("UPDATE " + table + " SET " + name + " = ?", IntStream.of(index), differing);
             statement.execute(alter + "ALWAYS");
         } catch (SQLException e) {
-            boolean isHandled = dialect.kindOf(e) != FailureKind.OTHER;
+            boolean isHandled =
+                    dialect.kindOf(e).isTransient() || dialect.kindOf(e).isOfRecord();
             throw isHandled ? e : new RowStatements.RefusedRowException(refusal + " (" + e.getMessage() + ")");
         }
     }

@@ -59,11 +59,6 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public boolean isMissingTable(SQLException error) {
-        return String.valueOf(error.getMessage()).contains("(no such table: "); // The driver has no states.
-    }
-
-    @Override
     public Engine engine() {
         return new SqliteEngine(this);
     }
@@ -123,12 +118,19 @@ public final class SqliteDialect implements Dialect {
     /** A busy file spoils the connection: the driver notes the start or end of a transaction before it gets the lock. */
     @Override
     public FailureKind kindOf(SQLException failure) {
+        String message = String.valueOf(failure.getMessage());
         return switch (code(failure)) {
             case BUSY -> FailureKind.LOCKED_FILE;
             case 6, 10, 13, 15, CANT_OPEN -> FailureKind.TRANSIENT; // Locks, failed input or output, a full disk.
             case 18, 20 -> FailureKind.ROW; // A value is too large, or of another type.
-            case 19 -> ofConstraint(String.valueOf(failure.getMessage()));
-            default -> FailureKind.OTHER;
+            case 3, 8 -> FailureKind.DENIED; // The file is read-only.
+            case 19 -> ofConstraint(message);
+            default ->
+                message.contains("(no such table: ")
+                        ? FailureKind.MISSING_TABLE
+                        : message.contains("ON CONFLICT clause does not match")
+                                ? FailureKind.NO_UNIQUE_KEY
+                                : FailureKind.OTHER;
         };
     }
 
@@ -162,9 +164,7 @@ public final class SqliteDialect implements Dialect {
         if (code(failure) == CANT_OPEN) {
             return "the file of " + shown(url) + " can't be opened; check its path and its permissions";
         }
-        if (message.contains("ON CONFLICT clause does not match")) {
-            return NO_UNIQUE_KEY.toString();
-        }
+
         return Printable.line(message.replaceFirst("^\\[SQLITE_\\w+] +", ""));
     }
 

@@ -1,8 +1,8 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.Survey;
 import dev.millrace.connector.jdbc.source.row.ResultColumn;
@@ -67,8 +67,7 @@ public record Relations(Session session, Dialect dialect) {
                     && session.execute(connection, noRows("1", relation.from()), 1, ResultSet::next));
             return false;
         } catch (JdbiException e) {
-            SQLException cause = Database.cause(e);
-            if (cause == null || !"42501".equals(cause.getSQLState())) {
+            if (session.database().kindOf(e) != FailureKind.DENIED) {
                 throw e;
             }
             return true;

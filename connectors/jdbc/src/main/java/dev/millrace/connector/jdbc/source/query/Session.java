@@ -38,7 +38,6 @@ public final class Session {
     private final SourceDialect dialect;
     private final int timeoutSeconds;
     private volatile @Nullable Statement running;
-    private @Nullable Connection prepared;
     private List<String> beginning = List.of();
 
     public Session(Database database, SourceDialect dialect, int timeoutMs) {
@@ -115,10 +114,7 @@ public final class Session {
     private <T> T run(int isolation, Work<T> work) {
         return database.call(handle -> {
             Connection connection = handle.getConnection();
-            if (connection != prepared) {
-                dialect.setUp().forEach(handle::execute);
-                prepared = connection;
-            }
+
             dialect.isolate(connection, isolation);
             return dialect.needsTransaction(isolation)
                     ? database.inTransaction(
