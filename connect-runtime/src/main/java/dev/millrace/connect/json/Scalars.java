@@ -83,9 +83,7 @@ final class Scalars {
 
     private static @Nullable Integer scaleOf(Schema decimal) {
         try {
-            return decimal.parameters() == null
-                    ? null
-                    : Integer.valueOf(decimal.parameters().get(Decimal.SCALE_FIELD));
+            return Integer.valueOf(ConnectTypes.parameters(decimal).get(Decimal.SCALE_FIELD));
         } catch (NumberFormatException e) {
             return null; // Only Base64 needs the scale, and refuses the value then.
         }

@@ -6,6 +6,7 @@ import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.infer.TypeBounds;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
@@ -147,7 +148,8 @@ public final class SqlTypes {
     }
 
     private static SqlType wider(SqlType first, SqlType second) {
-        ValueType kind = first.kind().widerWith(second.kind());
+        ValueType kind =
+                TypeBounds.of(first.kind()).join(TypeBounds.of(second.kind())).commonType();
         return switch (kind) {
             case ARRAY, MAP, STRUCT -> new SqlType(kind, 0, 0, wider(first.members(), second.members()));
             case STRING, JSON, FLOAT64 -> SqlType.of(kind);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Decimal;
@@ -40,8 +41,7 @@ public final class ConnectTypes {
     public static boolean hasFractions(Schema schema) {
         return switch (valueType(schema)) {
             case FLOAT32, FLOAT64 -> true;
-            case DECIMAL ->
-                schema.parameters() == null || !"0".equals(schema.parameters().get(Decimal.SCALE_FIELD));
+            case DECIMAL -> !"0".equals(parameters(schema).get(Decimal.SCALE_FIELD));
             default -> false;
         };
     }
@@ -75,8 +75,19 @@ public final class ConnectTypes {
         return parameter(decimal, Decimal.SCALE_FIELD);
     }
 
+    public static Map<String, String> parameters(Schema schema) {
+        return Objects.requireNonNullElse(schema.parameters(), Map.of());
+    }
+
+    /** @param value null removes the parameter */
+    static Schema withParameter(Schema type, String name, @Nullable String value) {
+        Map<String, String> parameters = new LinkedHashMap<>(parameters(type));
+        parameters.compute(name, (same, old) -> value);
+        return copy(type, type.isOptional(), parameters.isEmpty() ? null : parameters);
+    }
+
     private static int parameter(Schema schema, String name) {
-        String text = schema.parameters() == null ? null : schema.parameters().get(name);
+        String text = parameters(schema).get(name);
         return text != null && text.matches("[-+]?\\d{1,9}") ? Integer.parseInt(text) : 0;
     }
 

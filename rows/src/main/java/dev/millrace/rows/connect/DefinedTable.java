@@ -1,12 +1,14 @@
 package dev.millrace.rows.connect;
 
+import static dev.millrace.rows.connect.ConnectTypes.parameters;
+import static dev.millrace.rows.connect.ConnectTypes.withParameter;
+
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.RecordJson;
 import dev.millrace.rows.table.TableDefinition;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
@@ -33,7 +35,7 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
             if (text != null && isStruct(field)) {
                 struct.parameter(COLUMN + "." + field.name(), text).field(field.name(), field.schema());
             } else {
-                struct.field(field.name(), text == null ? field.schema() : with(field.schema(), COLUMN, text));
+                struct.field(field.name(), text == null ? field.schema() : withParameter(field.schema(), COLUMN, text));
             }
         }
         return struct.build();
@@ -41,30 +43,22 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
 
     /** Returns a field's schema for a key, whose bytes must not change with a column's default. */
     public static Schema withoutDefinition(Schema field) {
-        return parameter(field, COLUMN) == null ? field : with(field, COLUMN, null);
+        return parameters(field).get(COLUMN) == null ? field : withParameter(field, COLUMN, null);
     }
 
     /** Gives fields without a definition the source's names for their types. Only a description has those, and no sink uses them. */
     public static Schema withTypeNames(Schema rows, Map<String, String> types) {
-        SchemaBuilder struct = SchemaBuilder.struct()
-                .name(rows.name())
-                .parameters(Objects.requireNonNullElse(rows.parameters(), Map.of()));
+        SchemaBuilder struct = SchemaBuilder.struct().name(rows.name()).parameters(parameters(rows));
         for (Field field : rows.fields()) {
             String type = isStruct(field) ? null : types.get(field.name());
-            struct.field(field.name(), type == null ? field.schema() : with(field.schema(), TYPE_NAME, type));
+            struct.field(field.name(), type == null ? field.schema() : withParameter(field.schema(), TYPE_NAME, type));
         }
         return struct.build();
     }
 
     /** Returns a field's name from {@link #withTypeNames}, or null. */
     public static @Nullable String typeName(Field field) {
-        return parameter(field.schema(), TYPE_NAME);
-    }
-
-    private static Schema with(Schema type, String parameter, @Nullable String value) {
-        Map<String, String> parameters = new LinkedHashMap<>(Objects.requireNonNullElse(type.parameters(), Map.of()));
-        parameters.compute(parameter, (name, old) -> value);
-        return ConnectTypes.copy(type, type.isOptional(), parameters.isEmpty() ? null : parameters);
+        return parameters(field.schema()).get(TYPE_NAME);
     }
 
     /**
@@ -73,7 +67,9 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
      * @throws ValueException when they are damaged
      */
     public static @Nullable DefinedTable in(@Nullable Schema rows) throws ValueException {
-        String table = rows == null || rows.type() != Schema.Type.STRUCT ? null : parameter(rows, TABLE);
+        String table = rows == null || rows.type() != Schema.Type.STRUCT
+                ? null
+                : parameters(rows).get(TABLE);
         if (rows == null || table == null) {
             return null;
         }
@@ -81,8 +77,8 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
             Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
             for (Field field : rows.fields()) {
                 String text = isStruct(field)
-                        ? parameter(rows, COLUMN + "." + field.name())
-                        : parameter(field.schema(), COLUMN);
+                        ? parameters(rows).get(COLUMN + "." + field.name())
+                        : parameters(field.schema()).get(COLUMN);
                 ColumnDefinition column = text == null ? null : RecordJson.read(text, ColumnDefinition.class);
                 if (column != null && column.name().equals(field.name())) {
                     columns.put(field.name(), column);
@@ -97,9 +93,5 @@ public record DefinedTable(TableDefinition table, Map<String, ColumnDefinition> 
     /** The values of such a field, a decimal with a variable scale, have its schema themselves. Their row's schema has the definition. */
     private static boolean isStruct(Field field) {
         return field.schema().type() == Schema.Type.STRUCT;
-    }
-
-    private static @Nullable String parameter(Schema schema, String name) {
-        return schema.parameters() == null ? null : schema.parameters().get(name);
     }
 }

@@ -4,32 +4,27 @@ import static dev.millrace.rows.connect.ConnectTypes.members;
 import static dev.millrace.rows.connect.ConnectTypes.scale;
 import static dev.millrace.rows.type.ValueType.BYTES;
 import static dev.millrace.rows.type.ValueType.DATE;
-import static dev.millrace.rows.type.ValueType.DECIMAL;
 import static dev.millrace.rows.type.ValueType.DURATION;
-import static dev.millrace.rows.type.ValueType.FLOAT64;
 import static dev.millrace.rows.type.ValueType.JSON;
 import static dev.millrace.rows.type.ValueType.LOCAL_TIMESTAMP;
 import static dev.millrace.rows.type.ValueType.STRING;
 import static dev.millrace.rows.type.ValueType.TIME;
 import static dev.millrace.rows.type.ValueType.TIMESTAMP;
 
-import dev.millrace.rows.infer.NumberTraits;
 import dev.millrace.rows.infer.Traits;
+import dev.millrace.rows.infer.TypeBounds;
 import dev.millrace.rows.infer.Typing;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the schema that holds the values of two others: their {@linkplain ValueType#widerWith wider type}, with enough digits. */
+/** Joins schemas: it maps their types to {@link TypeBounds}, joins those, and makes the schema for the result. */
 public final class WiderTypes {
     /** The knowledge about a column's values that its type does not show. */
     public enum Mark {
@@ -39,16 +34,13 @@ public final class WiderTypes {
         LARGE;
 
         public Schema on(Schema scalar) {
-            return withParameters(scalar, parameters -> parameters.put(name(), "true"));
+            return ConnectTypes.withParameter(scalar, name(), "true");
         }
 
         public boolean isOn(Schema schema) {
-            return schema.parameters() != null && schema.parameters().containsKey(name());
+            return ConnectTypes.parameters(schema).containsKey(name());
         }
     }
-
-    private static final Map<ValueType, Integer> WHOLE_DIGITS =
-            Map.of(ValueType.INT8, 3, ValueType.INT16, 5, ValueType.INT32, 10, ValueType.INT64, 19);
 
     /** The schemas for values without one, by the names of their types. */
     private static final Map<String, Schema> INFERRED = Stream.of(
@@ -62,14 +54,23 @@ public final class WiderTypes {
 
     /** Returns a schema that equals the first one if that is wide enough. The fields of the first come first. */
     public static Schema of(Schema first, Schema second) {
-        if (first.equals(second)) {
-            return first;
+        return first.equals(second)
+                ? first
+                : withOptional(type(first, second), first.isOptional() || second.isOptional());
+    }
+
+    /** Returns the place of a schema's type in the lattice, without its members. */
+    public static TypeBounds boundsOf(Schema schema) {
+        LogicalType logical = ConnectTypes.logicalType(schema);
+        if (Mark.NO_VALUES.isOn(schema)) {
+            return TypeBounds.NO_VALUES;
+        } else if (logical == LogicalType.CONNECT_DECIMAL) {
+            return TypeBounds.decimal(ConnectTypes.precision(schema), scale(schema));
+        } else if (logical != null && logical.fractionDigits() > 0) {
+            return TypeBounds.time(logical.valueType(), logical.fractionDigits());
         }
-        boolean isOptional = first.isOptional() || second.isOptional();
-        if (Mark.NO_VALUES.isOn(first) || Mark.NO_VALUES.isOn(second)) {
-            return withOptional(Mark.NO_VALUES.isOn(second) ? first : second, isOptional);
-        }
-        return withOptional(type(first, second), isOptional);
+        return TypeBounds.of(ConnectTypes.valueType(schema))
+                .with(Mark.LARGE.isOn(schema) ? Traits.BEYOND_FLOAT64 : Traits.NONE);
     }
 
     /** Returns the type for a field's earlier values and a further one without a schema; null while all are null. Mixed values are JSON. */
@@ -98,25 +99,33 @@ public final class WiderTypes {
                 && Set.of(STRING, JSON, BYTES).contains(ConnectTypes.valueType(type(first, second)));
     }
 
+    /** Where one of the two schemas has the joined type, it stays, with its name and parameters. */
     private static Schema type(Schema first, Schema second) {
+        if (Mark.NO_VALUES.isOn(first) || Mark.NO_VALUES.isOn(second)) {
+            return Mark.NO_VALUES.isOn(second) ? first : second;
+        }
         ValueType one = ConnectTypes.valueType(first);
         ValueType other = ConnectTypes.valueType(second);
-        if (one == ValueType.BOOLEAN ? other.isNumber() : other == ValueType.BOOLEAN && one.isNumber()) {
-            return one.isNumber() ? first : second; // As 1 and 0.
-        } else if (one != other && (one == BYTES || other == BYTES)) {
-            return Schema.BYTES_SCHEMA;
+        TypeBounds both = boundsOf(first).join(boundsOf(second));
+        ValueType wide = both.storedType();
+        Schema number = one.isNumber() ? first : second;
+        if (wide.isNumber()
+                && one.isNumber() != other.isNumber()
+                && boundsOf(number).holds(both)) {
+            return number; // The other has booleans.
         }
-        ValueType wide = one.widerWith(other);
         return switch (wide) {
             case INT8, INT16, INT32, INT64 -> Mark.LARGE.isOn(second) || wide != one ? second : first;
-            case FLOAT64 ->
-                one == other
+            case DECIMAL ->
+                both.scale() != TypeBounds.ANY
+                        ? ConnectTypes.decimal(both.precision(), both.scale()).build()
+                        : first.type() == Schema.Type.STRUCT ? first : second;
+            case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, DURATION ->
+                ConnectTypes.logicalType(first) == ConnectTypes.logicalType(second)
                         ? first
-                        : fitsFloat64(first) && fitsFloat64(second) ? Schema.FLOAT64_SCHEMA : Schema.STRING_SCHEMA;
-            case DECIMAL -> decimal(first, second);
-            case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, DURATION -> time(first, second, wide);
+                        : ConnectTypes.builder(time(wide, both.scale())).build();
             case STRUCT, ARRAY, MAP -> nested(first, second);
-            default -> one == other ? first : wide == JSON ? TypeNames.optional("json") : Schema.STRING_SCHEMA;
+            default -> one == other ? first : TypeNames.optional(wide.name().toLowerCase(Locale.ROOT));
         };
     }
 
@@ -129,56 +138,21 @@ public final class WiderTypes {
         return ConnectTypes.withMembers(first, all);
     }
 
-    private static Schema decimal(Schema first, Schema second) {
-        if (first.type() == Schema.Type.STRUCT || second.type() == Schema.Type.STRUCT) {
-            return first.type() == Schema.Type.STRUCT ? first : second;
-        }
-        int scale = Math.max(scale(first), scale(second));
-        int wholeDigits = Math.max(wholeDigits(first), wholeDigits(second));
-        int precision = wholeDigits == Integer.MAX_VALUE ? 0 : wholeDigits + scale;
-        return ConnectTypes.decimal(precision, scale).build();
-    }
-
-    private static boolean fitsFloat64(Schema number) {
-        return ConnectTypes.valueType(number) == DECIMAL
-                ? wholeDigits(number) <= NumberTraits.FLOAT64_DIGITS - scale(number)
-                : !Mark.LARGE.isOn(number);
-    }
-
-    /** Returns the digits before the point; the largest number for a decimal without a precision. */
-    private static int wholeDigits(Schema number) {
-        int precision = ConnectTypes.precision(number);
-        return WHOLE_DIGITS.getOrDefault(
-                ConnectTypes.valueType(number), precision == 0 ? Integer.MAX_VALUE : precision - scale(number));
-    }
-
     /** A count of nanoseconds ends in the year 2262, so timestamps with so many digits are carried as text. */
-    private static Schema time(Schema first, Schema second, ValueType wide) {
-        LogicalType one = Objects.requireNonNull(ConnectTypes.logicalType(first));
-        LogicalType other = Objects.requireNonNull(ConnectTypes.logicalType(second));
-        if (one == other) {
-            return first;
-        }
-        int digits = Math.max(one.fractionDigits(), other.fractionDigits());
-        LogicalType type =
-                switch (wide) {
-                    case TIMESTAMP ->
-                        byDigits(
-                                digits,
-                                LogicalType.TIMESTAMP,
-                                LogicalType.MICRO_TIMESTAMP,
-                                LogicalType.ZONED_TIMESTAMP);
-                    case LOCAL_TIMESTAMP ->
-                        byDigits(
-                                digits,
-                                LogicalType.LOCAL_TIMESTAMP,
-                                LogicalType.LOCAL_MICRO_TIMESTAMP,
-                                LogicalType.ISO_TIMESTAMP);
-                    case TIME -> byDigits(digits, LogicalType.TIME, LogicalType.MICRO_TIME, LogicalType.NANO_TIME);
-                    case DURATION -> LogicalType.NANO_DURATION;
-                    default -> LogicalType.DATE;
-                };
-        return ConnectTypes.builder(type).build();
+    private static LogicalType time(ValueType wide, int digits) {
+        return switch (wide) {
+            case TIMESTAMP ->
+                byDigits(digits, LogicalType.TIMESTAMP, LogicalType.MICRO_TIMESTAMP, LogicalType.ZONED_TIMESTAMP);
+            case LOCAL_TIMESTAMP ->
+                byDigits(
+                        digits,
+                        LogicalType.LOCAL_TIMESTAMP,
+                        LogicalType.LOCAL_MICRO_TIMESTAMP,
+                        LogicalType.ISO_TIMESTAMP);
+            case TIME -> byDigits(digits, LogicalType.TIME, LogicalType.MICRO_TIME, LogicalType.NANO_TIME);
+            case DURATION -> LogicalType.NANO_DURATION;
+            default -> LogicalType.DATE;
+        };
     }
 
     private static LogicalType byDigits(int digits, LogicalType millis, LogicalType micros, LogicalType nanos) {
@@ -189,19 +163,16 @@ public final class WiderTypes {
     public static Schema withoutMarks(Schema schema) {
         Map<String, Schema> members = members(schema);
         members.replaceAll((name, member) -> withoutMarks(member));
-        List<String> marks = Stream.of(Mark.values()).map(Mark::name).toList();
-        return withParameters(ConnectTypes.withMembers(schema, members), all -> marks.forEach(all::remove));
+        Schema plain = ConnectTypes.withMembers(schema, members);
+        for (Mark mark : Mark.values()) {
+            plain = ConnectTypes.withParameter(plain, mark.name(), null);
+        }
+        return plain;
     }
 
     private static Schema withOptional(Schema schema, boolean isOptional) {
         return schema.isOptional() == isOptional
                 ? schema
                 : ConnectTypes.copy(schema, isOptional, null, schema.parameters());
-    }
-
-    private static Schema withParameters(Schema schema, Consumer<Map<String, String>> change) {
-        Map<String, String> parameters = new LinkedHashMap<>(Objects.requireNonNullElse(schema.parameters(), Map.of()));
-        change.accept(parameters);
-        return ConnectTypes.copy(schema, schema.isOptional(), parameters.isEmpty() ? null : parameters);
     }
 }

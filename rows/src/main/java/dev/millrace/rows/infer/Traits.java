@@ -1,14 +1,16 @@
 package dev.millrace.rows.infer;
 
+import dev.millrace.rows.type.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Date;
+import java.util.UUID;
 
 /**
- * The lattice of inferred types. An element is the set of facts that some values have shown, as the bits of a {@code long}, and the
- * join of two elements is {@code a | b}. So neither the order of values nor their repetition matters, and a further value can only
- * widen the type. {@link Typing} chooses the type for an element.
+ * The lattice of types. An element is the set of facts that some values have shown, or that their declared type allows, as the bits of a
+ * {@code long}. The join of two elements is {@code a | b}. So neither the order of values nor their repetition matters, and a further value
+ * can only widen the type. {@link Typing} chooses the type for inferred traits, and {@link TypeBounds} for declared ones.
  */
 public final class Traits {
 
@@ -22,34 +24,44 @@ public final class Traits {
     public static final long OBJECT = 1 << 4;
     static final long DATE = 1 << 5;
     static final long BYTES = 1 << 6;
-    public static final long ALL_KINDS = BOOLEAN | NUMBER | TEXT | ARRAY | OBJECT | DATE | BYTES;
+    static final long MAP = 1 << 7;
+    static final long TIME = 1 << 8;
+    static final long TIME_WITH_ZONE = 1 << 9;
+    static final long DURATION = 1 << 10;
+    static final long INTERVAL = 1 << 11;
+    static final long UUID = 1 << 12;
+    static final long NESTED = ARRAY | OBJECT | MAP;
+    public static final long ALL_KINDS =
+            BOOLEAN | NUMBER | TEXT | NESTED | DATE | BYTES | TIME | TIME_WITH_ZONE | DURATION | INTERVAL | UUID;
 
     /** JSON text by the settings, whatever the values are. */
-    public static final long DOCUMENT = ALL_KINDS | 1 << 7;
+    public static final long DOCUMENT = ALL_KINDS | 1 << 13;
 
     /** Text that takes numbers and booleans, too. */
-    public static final long SCALARS = TEXT | 1 << 8;
+    public static final long SCALARS = TEXT | 1 << 14;
 
-    static final long TIME_OF_DAY = 1 << 9;
-    static final long MICROS = 1 << 10;
-    static final long NANOS = 1 << 11;
-    static final long BEYOND_NANOS = 1 << 12;
+    static final long TIME_OF_DAY = 1 << 15;
+    static final long ZONE = 1 << 16;
+    static final long MICROS = 1 << 17;
+    static final long NANOS = 1 << 18;
+    static final long BEYOND_NANOS = 1 << 19;
 
-    static final long BEYOND_INT64 = 1 << 13;
-    public static final long BEYOND_FLOAT64 = 1 << 14;
-    static final long BEYOND_SQL_DECIMAL = 1 << 15;
+    static final long BEYOND_INT64 = 1 << 20;
+    static final long BEYOND_FLOAT32 = 1 << 21;
+    public static final long BEYOND_FLOAT64 = 1 << 22;
+    static final long BEYOND_SQL_DECIMAL = 1 << 23;
 
     /** A cell with more digits than every float64 keeps. */
-    static final long MANY_DIGITS = 1 << 16;
+    static final long MANY_DIGITS = 1 << 24;
 
-    /** An exponent, or in JSON so many digits that only a program prints them. */
-    static final long PRINTED_FLOAT = 1 << 17;
+    /** A declared float, an exponent, or in JSON so many digits that only a program prints them. */
+    static final long PRINTED_FLOAT = 1 << 25;
 
-    static final long EXPONENT_WITHOUT_POINT = 1 << 18;
-    static final long POINT = 1 << 19;
+    static final long EXPONENT_WITHOUT_POINT = 1 << 26;
+    static final long POINT = 1 << 27;
 
     /** A point that can't be a separator of thousands, as in 1.5 but not in 1.500. */
-    static final long DECIMAL_POINT = 1 << 20;
+    static final long DECIMAL_POINT = 1 << 28;
 
     /** The upper half has a scale and its complement, in 16 bits each. The two overlap once different scales are joined. */
     static final long ANY_SCALE = -1L << Integer.SIZE;
@@ -93,6 +105,31 @@ public final class Traits {
             case "float64" -> NUMBER | ANY_SCALE | PRINTED_FLOAT;
             case "decimal" -> NUMBER | ANY_SCALE | BEYOND_FLOAT64;
             default -> ofScale(Integer.parseInt(name.replaceAll("\\D", ""))) | BEYOND_INT64 | BEYOND_FLOAT64;
+        };
+    }
+
+    /** Returns the traits of a declared type, without those that depend on its digits. */
+    static long ofType(ValueType type) {
+        return switch (type) {
+            case BOOLEAN -> BOOLEAN;
+            case INT8, INT16, INT32, INT64 -> NUMBER | BEYOND_FLOAT32;
+            case DECIMAL -> NUMBER | BEYOND_FLOAT32 | BEYOND_INT64;
+            case FLOAT32 -> NUMBER | PRINTED_FLOAT;
+            case FLOAT64 -> NUMBER | PRINTED_FLOAT | BEYOND_FLOAT32;
+            case STRING -> TEXT;
+            case JSON -> NESTED;
+            case UUID -> UUID;
+            case BYTES -> BYTES;
+            case DATE -> DATE;
+            case LOCAL_TIMESTAMP -> DATE | TIME_OF_DAY;
+            case TIMESTAMP -> DATE | TIME_OF_DAY | ZONE;
+            case TIME -> TIME;
+            case TIME_WITH_ZONE -> TIME_WITH_ZONE;
+            case DURATION -> DURATION;
+            case INTERVAL -> INTERVAL;
+            case ARRAY -> ARRAY;
+            case MAP -> MAP;
+            case STRUCT -> OBJECT;
         };
     }
 

@@ -1,8 +1,6 @@
 package dev.millrace.rows.type;
 
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.Set;
 
 /** The types of values, whichever schema carries them. Each names the class of its Java values. */
 public enum ValueType {
@@ -42,24 +40,6 @@ public enum ValueType {
     MAP,
     /** A {@code Map} from the fields' names, in their order. */
     STRUCT;
-
-    /**
-     * Returns the type that holds the values of this one and another. Text holds those that no closer type does. A float stands for
-     * other numbers only as far as their digits allow.
-     */
-    public ValueType widerWith(ValueType other) {
-        Set<ValueType> both = EnumSet.of(this, other);
-        if (this == other || EnumSet.range(INT8, INT64).containsAll(both)) {
-            return Collections.max(both);
-        } else if (isNumber() && other.isNumber()) {
-            return both.contains(FLOAT32) || both.contains(FLOAT64) ? FLOAT64 : DECIMAL;
-        } else if (EnumSet.of(DATE, LOCAL_TIMESTAMP, TIMESTAMP).containsAll(both)) {
-            return both.contains(TIMESTAMP) ? TIMESTAMP : LOCAL_TIMESTAMP;
-        }
-        return both.contains(STRING) || Collections.disjoint(both, EnumSet.of(ARRAY, MAP, STRUCT, JSON))
-                ? STRING
-                : JSON;
-    }
 
     public boolean isNumber() {
         return EnumSet.range(INT8, DECIMAL).contains(this);

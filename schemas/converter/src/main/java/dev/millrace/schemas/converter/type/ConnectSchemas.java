@@ -1,13 +1,15 @@
 package dev.millrace.schemas.converter.type;
 
+import static dev.millrace.rows.connect.ConnectTypes.parameters;
+
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.binary.BinaryInput;
 import dev.millrace.rows.connect.ConnectTypes;
+import dev.millrace.rows.connect.Fields;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.avro.JsonProperties;
 import org.apache.kafka.connect.data.ConnectSchema;
 import org.apache.kafka.connect.data.Field;
@@ -43,10 +45,6 @@ public final class ConnectSchemas {
         return hasBuilder(schema, 0) ? build(schema, 0) : schema;
     }
 
-    public static Map<String, String> parameters(Schema schema) {
-        return Objects.requireNonNullElse(schema.parameters(), Map.of());
-    }
-
     /** Returns the parameters that an Avro type or field carries. */
     public static Map<String, String> carriedParameters(JsonProperties avro) {
         Map<String, String> parameters = new LinkedHashMap<>();
@@ -76,14 +74,17 @@ public final class ConnectSchemas {
                 parameters.put(name, String.valueOf(value));
             }
         });
-        return create(
-                derived,
+        return new ConnectSchema(
+                derived.type(),
                 derived.isOptional(),
                 null,
                 keepsLogicalType || carriedName == null ? derived.name() : carriedName,
                 keepsLogicalType ? derived.version() : carriedVersion,
                 avro.getProp(Props.DOC),
-                parameters);
+                parameters.isEmpty() ? null : Collections.unmodifiableMap(parameters),
+                derived.type() == Schema.Type.STRUCT ? derived.fields() : null,
+                Fields.keySchema(derived),
+                Fields.valueSchema(derived));
     }
 
     /** Returns the name for a record, an enum or a fixed; null if its name stands for none. */
@@ -139,28 +140,7 @@ public final class ConnectSchemas {
 
     private static Schema copy(
             Schema schema, boolean optional, @Nullable Object defaultValue, Map<String, String> parameters) {
-        return create(schema, optional, defaultValue, schema.name(), schema.version(), schema.doc(), parameters);
-    }
-
-    private static Schema create(
-            Schema shape,
-            boolean optional,
-            @Nullable Object defaultValue,
-            @Nullable String name,
-            @Nullable Integer version,
-            @Nullable String doc,
-            Map<String, String> parameters) {
-        Schema.Type type = shape.type();
-        return new ConnectSchema(
-                type,
-                optional,
-                defaultValue,
-                name,
-                version,
-                doc,
-                parameters.isEmpty() ? null : Collections.unmodifiableMap(parameters),
-                type == Schema.Type.STRUCT ? shape.fields() : null,
-                type == Schema.Type.MAP ? shape.keySchema() : null,
-                hasElements(shape) ? shape.valueSchema() : null);
+        return ConnectTypes.copy(
+                schema, optional, defaultValue, parameters.isEmpty() ? null : Collections.unmodifiableMap(parameters));
     }
 }

@@ -8,6 +8,7 @@ import dev.millrace.rows.avro.AvroDecimals;
 import dev.millrace.rows.avro.AvroScalar;
 import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.avro.StandardType;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.value.Numbers;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class Decimals {
     /** Returns the scale of a Connect decimal. */
     public static int scale(Schema schema) throws ValueException {
         try {
-            int scale = Integer.parseInt(ConnectSchemas.parameters(schema).get(Decimal.SCALE_FIELD));
+            int scale = Integer.parseInt(ConnectTypes.parameters(schema).get(Decimal.SCALE_FIELD));
             if (Math.abs((long) scale) > WHOLE_DIGITS_MAX) {
                 throw new ValueException("is a decimal with a scale beyond " + WHOLE_DIGITS_MAX + " digits");
             }
@@ -53,7 +54,7 @@ public final class Decimals {
             return AvroDecimals.WIDE_PRECISION;
         }
         int scale = scale(schema);
-        String declared = String.valueOf(ConnectSchemas.parameters(schema).get(Props.DECLARED_PRECISION));
+        String declared = String.valueOf(ConnectTypes.parameters(schema).get(Props.DECLARED_PRECISION));
         int digits = declared.matches("[1-9]\\d{0,8}")
                 ? Math.max(Integer.parseInt(declared), scale)
                 : DEFAULT_PRECISION + (scale > DEFAULT_PRECISION ? scale : 0);

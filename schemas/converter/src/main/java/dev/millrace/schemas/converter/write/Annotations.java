@@ -5,7 +5,6 @@ import dev.millrace.rows.avro.Props;
 import dev.millrace.rows.avro.StandardType;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
-import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.Decimals;
 import dev.millrace.schemas.converter.type.MappingOptions;
 import java.util.Base64;
@@ -57,7 +56,7 @@ final class Annotations {
             Schema schema, org.apache.avro.Schema type, @Nullable DefaultValue fallback, boolean isRenamed)
             throws ValueException {
         Map<String, Object> properties = new LinkedHashMap<>();
-        Map<String, String> parameters = new LinkedHashMap<>(ConnectSchemas.parameters(schema));
+        Map<String, String> parameters = new LinkedHashMap<>(ConnectTypes.parameters(schema));
         boolean isDecimal = ConnectTypes.logicalType(schema) == LogicalType.CONNECT_DECIMAL;
         if (isDecimal) {
             int scale = Decimals.scale(schema);

@@ -1,6 +1,6 @@
 package dev.millrace.schemas.converter.write;
 
-import static dev.millrace.schemas.converter.type.ConnectSchemas.parameters;
+import static dev.millrace.rows.connect.ConnectTypes.parameters;
 import static org.apache.avro.Schema.Type.ARRAY;
 import static org.apache.avro.Schema.Type.BYTES;
 import static org.apache.avro.Schema.Type.NULL;

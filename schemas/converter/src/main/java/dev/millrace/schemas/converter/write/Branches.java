@@ -11,10 +11,8 @@ import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.schemas.converter.type.ConnectSchemas;
 import dev.millrace.schemas.converter.type.Scalar;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 
 /** Chooses the branch of a union for the values of a Connect schema. */
@@ -28,8 +26,6 @@ final class Branches {
         SAME_TYPE,
         SAME_NAME
     }
-
-    private static final Set<ValueType> NUMBERS = EnumSet.range(ValueType.INT8, ValueType.DECIMAL);
 
     private Branches() {}
 
@@ -69,7 +65,7 @@ final class Branches {
         if (own == wanted) {
             return Objects.equals(schema.name(), target.name()) ? Fit.SAME_NAME : Fit.SAME_TYPE;
         }
-        if (NUMBERS.contains(own) && NUMBERS.contains(wanted)) {
+        if (own.isNumber() && wanted.isNumber()) {
             return wanted.compareTo(own) > 0 ? Fit.WIDER_NUMBER : Fit.RELATED_TYPE;
         }
         return schema.type() == target.type() ? Fit.RELATED_TYPE : Fit.OTHER_TYPE;

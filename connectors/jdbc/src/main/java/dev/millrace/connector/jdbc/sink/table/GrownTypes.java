@@ -7,8 +7,9 @@ import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.connect.TypeNames;
-import dev.millrace.rows.connect.WiderTypes;
+import dev.millrace.rows.infer.TypeBounds;
 import dev.millrace.rows.type.LogicalType;
+import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
@@ -23,7 +24,7 @@ import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the type to which a column grows. It holds the column's values and a new one. {@link WiderTypes} compares the digits of numbers. */
+/** Chooses the type to which a column grows. It holds the column's values and a new one. Numbers and times are compared as {@link TypeBounds}. */
 final class GrownTypes {
     private static final Set<Kind> NUMBERS =
             EnumSet.of(Kind.BOOLEAN, Kind.WHOLE_NUMBER, Kind.DECIMAL, Kind.FLOAT32, Kind.FLOAT64);
@@ -95,17 +96,18 @@ final class GrownTypes {
     private static Schema forNumber(ColumnType column, Schema field, Object value, BigDecimal number) {
         boolean isWhole = column.kind() == Kind.WHOLE_NUMBER || column.kind() == Kind.BOOLEAN;
         if (value instanceof Double || value instanceof Float) {
-            boolean fits = column.kind() == Kind.FLOAT32 || (isWhole && holdsNumbers(Schema.FLOAT64_SCHEMA, column));
+            boolean fits = column.kind() == Kind.FLOAT32
+                    || (isWhole && TypeBounds.of(ValueType.FLOAT64).holds(boundsOf(column)));
             return fits ? Schema.FLOAT64_SCHEMA : ANY_DECIMAL;
         }
         if (isWhole && !(value instanceof BigDecimal) && valueBits(column) < Long.SIZE) {
             return Schema.INT64_SCHEMA;
         }
-        Schema wider = WiderTypes.of(
-                numbersOf(column),
-                ConnectTypes.decimal(number.precision(), number.scale()).build());
+        TypeBounds wider = boundsOf(column).join(TypeBounds.decimal(number.precision(), number.scale()));
         boolean hasFixedScale = ConnectTypes.logicalType(field) != LogicalType.VARIABLE_SCALE_DECIMAL;
-        return hasFixedScale && ConnectTypes.precision(wider) > 0 ? wider : ANY_DECIMAL;
+        return hasFixedScale && wider.storedType() == ValueType.DECIMAL && wider.precision() > 0
+                ? ConnectTypes.decimal(wider.precision(), wider.scale()).build()
+                : ANY_DECIMAL;
     }
 
     private static @Nullable BigDecimal decimal(Object value) {
@@ -117,6 +119,7 @@ final class GrownTypes {
         Kind kind = narrow.kind();
         boolean isWhole = kind == Kind.WHOLE_NUMBER || kind == Kind.BOOLEAN;
         boolean isAnyScale = kind == Kind.DECIMAL && narrow.scale() == ColumnType.ANY_SCALE;
+        boolean isWithin = boundsOf(wide).holds(boundsOf(narrow));
         return switch (wide.kind()) {
             case WHOLE_NUMBER ->
                 isWhole && valueBits(wide) >= valueBits(narrow) && (!wide.isUnsigned() || narrow.isUnsigned());
@@ -124,21 +127,14 @@ final class GrownTypes {
                 NUMBERS.contains(kind)
                         && (wide.scale() == ColumnType.ANY_SCALE
                                 ? wide.size() == 0 || (isAnyScale && narrow.size() > 0 && wide.size() >= narrow.size())
-                                : holdsNumbers(numbersOf(wide), narrow));
-            case FLOAT64 ->
-                wide.scale() == ColumnType.ANY_SCALE
-                        && NUMBERS.contains(kind)
-                        && kind != Kind.DECIMAL
-                        && holdsNumbers(numbersOf(wide), narrow);
+                                : isWithin);
+            case FLOAT64 -> wide.scale() == ColumnType.ANY_SCALE && kind != Kind.DECIMAL && isWithin;
             case TEXT, PADDED_TEXT ->
                 (kind == wide.kind() || kind == Kind.PADDED_TEXT)
                         ? wide.size() == 0 || (narrow.size() > 0 && wide.size() >= narrow.size())
                         : wide.kind() == Kind.TEXT && holdsAsText(narrow);
             case ENUM -> kind == Kind.ENUM && labels(wide).containsAll(labels(narrow));
-            case TIME, TIME_WITH_ZONE -> kind == wide.kind() && wide.scale() >= narrow.scale();
-            case TIMESTAMP, TIMESTAMP_WITH_ZONE ->
-                kind == Kind.DATE
-                        || ((kind == wide.kind() || kind == Kind.TIMESTAMP) && wide.scale() >= narrow.scale());
+            case TIME, TIME_WITH_ZONE, TIMESTAMP, TIMESTAMP_WITH_ZONE -> isWithin;
             case ARRAY ->
                 kind == Kind.ARRAY
                         && holds(Objects.requireNonNull(wide.element()), Objects.requireNonNull(narrow.element()));
@@ -165,23 +161,23 @@ final class GrownTypes {
                 .split("', ?'", -1));
     }
 
-    /** Returns the schema that has the values of a column of numbers. That of whole numbers is a decimal, as they may have any size. */
-    private static Schema numbersOf(ColumnType column) {
+    /** Returns a column's place in the lattice. Whole numbers count as decimals, as they may have any size, and other kinds as text. */
+    private static TypeBounds boundsOf(ColumnType column) {
         return switch (column.kind()) {
-            case FLOAT32, FLOAT64 -> Schema.FLOAT64_SCHEMA;
+            case BOOLEAN, WHOLE_NUMBER ->
+                TypeBounds.decimal(
+                        BigInteger.TWO.pow(valueBits(column)).toString().length(), 0);
             case DECIMAL ->
-                column.scale() == ColumnType.ANY_SCALE
-                        ? ANY_DECIMAL
-                        : ConnectTypes.decimal(column.size(), column.scale()).build();
-            default ->
-                ConnectTypes.decimal(
-                                BigInteger.TWO.pow(valueBits(column)).toString().length(), 0)
-                        .build();
+                TypeBounds.decimal(
+                        column.size(), column.scale() == ColumnType.ANY_SCALE ? TypeBounds.ANY : column.scale());
+            case FLOAT32, FLOAT64 -> TypeBounds.of(ValueType.FLOAT64);
+            case DATE -> TypeBounds.of(ValueType.DATE);
+            case TIME -> TypeBounds.time(ValueType.TIME, column.scale());
+            case TIME_WITH_ZONE -> TypeBounds.time(ValueType.TIME_WITH_ZONE, column.scale());
+            case TIMESTAMP -> TypeBounds.time(ValueType.LOCAL_TIMESTAMP, column.scale());
+            case TIMESTAMP_WITH_ZONE -> TypeBounds.time(ValueType.TIMESTAMP, column.scale());
+            default -> TypeBounds.of(ValueType.STRING);
         };
-    }
-
-    private static boolean holdsNumbers(Schema wide, ColumnType narrow) {
-        return WiderTypes.of(wide, numbersOf(narrow)).equals(wide);
     }
 
     /** Returns the bits of a whole number without its sign. */

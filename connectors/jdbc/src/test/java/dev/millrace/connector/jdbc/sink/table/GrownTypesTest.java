@@ -20,6 +20,11 @@ class GrownTypesTest {
             NUMERIC          | REAL         | true
             DOUBLE PRECISION | INTEGER      | true
             DOUBLE PRECISION | BIGINT       | false
+            TIMESTAMP(0)     | DATE         | true
+            TIMESTAMP(3)     | TIMESTAMP(6) | false
+            TIMESTAMPTZ(6)   | TIMESTAMP(3) | true
+            TIMESTAMP(6)     | TIMESTAMPTZ  | false
+            TIMESTAMP(6)     | TIME(3)      | false
             """)
     void a_type_holds_another_only_if_it_has_room_for_all_digits(String wide, String narrow, boolean holds) {
         Dialect dialect = Dialects.of("jdbc:postgresql:shop");
