@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.connect.sink.SinkTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +63,13 @@ public final class Ends {
     public <E extends ConnectorEnd> Optional<E> ofClass(Class<E> side, String name) {
         String names = "(.*\\.)?" + Pattern.quote(name) + "(Connector)?";
         return all(side).filter(end -> end.connectorClass().matches(names)).findFirst();
+    }
+
+    /** Returns the end of a source or sink. Only a sink has topics to read. */
+    public ConnectorEnd of(Map<String, String> config) {
+        return config.containsKey(SinkTask.TOPICS_CONFIG) || config.containsKey(SinkTask.TOPICS_REGEX_CONFIG)
+                ? sink(config)
+                : source(config);
     }
 
     /** Returns the end whose settings a source has. */

@@ -2,7 +2,8 @@ package dev.millrace.connect.plugin;
 
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.KeyKind;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /** The end of a source whose plugin declares none. Connect's API tells no facts, so they come from the settings that most sources share. */
 final class ForeignSource extends SourceEnd {
 
-    private static final String PREFIX = "topic.prefix";
+    private static final String PREFIX = UsualSettings.TOPIC_PREFIX;
     private static final Pattern MAY_NAME_TOPICS =
             Pattern.compile("(?!errors\\.|transforms\\.|topic\\.creation\\.).*topic.*");
 
@@ -27,8 +28,7 @@ final class ForeignSource extends SourceEnd {
     public void configure(EndDraft draft) {
         if (isDebezium()) {
             draft.set(PREFIX, draft.topic().replaceFirst("\\.$", ""), "topic");
-            // Its snapshot has pauses that would look like the end of the input.
-            draft.declare(Trait.FOLLOWS, draft.value("follow") == null);
+
         } else if (draft.config().keySet().stream().noneMatch(MAY_NAME_TOPICS.asMatchPredicate())) {
             draft.set("topic", draft.topic(), "topic");
         } else if (draft.value("topic") != null) {
@@ -38,12 +38,20 @@ final class ForeignSource extends SourceEnd {
 
     @Override
     public Set<Trait> traits(Map<String, String> config) {
+        if (isDebezium()) {
+            return Set.of(Trait.FOLLOWS); // Its snapshot has pauses that would look like the end of the input.
+        }
         return config.containsKey("input.path") ? Set.of(Trait.FILES) : Set.of();
     }
 
     @Override
-    public RecordKeys recordKeys(Map<String, String> config) {
-        return isDebezium() ? RecordKeys.OPTIONAL : RecordKeys.NONE.after(config);
+    public KeyKind keyKind(Map<String, String> config) {
+        return isDebezium() ? KeyKind.OPTIONAL : KeyKind.NONE;
+    }
+
+    @Override
+    public List<String> settings(SettingRole role) {
+        return UsualSettings.of(role);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.plugin.UsualSettings;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import java.util.List;
@@ -13,10 +14,6 @@ import org.apache.kafka.common.internals.Topic;
 
 /** Decides which topics are a connector's own. It trusts the connector's config and the worker's state, and no record. */
 public final class OwnTopics {
-
-    /** The settings in which sources usually list their topics. */
-    private static final List<String> OF_SOURCES =
-            List.of("topic", "topics", "kafka.topic", DeadLetterSettings.REPLAY_TOPICS);
 
     private OwnTopics() {}
 
@@ -34,7 +31,7 @@ public final class OwnTopics {
      * @param used the topics that its tasks have written
      */
     public static Predicate<String> ofSource(Map<String, String> config, Set<String> used) {
-        String prefix = setting(config, "topic.prefix");
+        String prefix = setting(config, UsualSettings.TOPIC_PREFIX);
         Set<String> named = namedBySource(config);
         Set<String> ofState = Set.copyOf(List.of(
                 setting(config, ConnectorDefinition.DLQ_TOPIC),
@@ -48,8 +45,7 @@ public final class OwnTopics {
 
     /** Returns the topics that a source's config spells out. */
     static Set<String> namedBySource(Map<String, String> config) {
-        return OF_SOURCES.stream()
-                .flatMap(name -> ConnectorDefinition.list(config.get(name)).stream())
+        return UsualSettings.topics(config, ConnectorDefinition.TOPICS, DeadLetterSettings.REPLAY_TOPICS)
                 .collect(Collectors.toSet());
     }
 

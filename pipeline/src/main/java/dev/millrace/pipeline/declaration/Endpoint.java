@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that the sources and sinks of the short form share, as the user typed them. */
+/** A source or sink of the short form, as the user typed it. */
 public record Endpoint(
         Entry entry,
         List<String> paths,
@@ -39,5 +39,13 @@ public record Endpoint(
     /** Returns the place of one of its keys. */
     public Place at(String key) {
         return place().child(key);
+    }
+
+    public boolean flag(String key) {
+        return Boolean.TRUE.equals(entry.get(key).flag());
+    }
+
+    public List<String> names(String key) {
+        return entry.get(key).names();
     }
 }

@@ -120,7 +120,7 @@ public record Entry(Place place, JsonNode node) {
     }
 
     /** Returns a flat map of settings. */
-    Map<String, String> settings() {
+    public Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>();
         for (Entry setting : entries("{NAME: VALUE}")) {
             if (setting.node.isContainerNode()) {

@@ -6,10 +6,13 @@ import dev.millrace.connect.plugin.Ends;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.problem.Text;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +72,8 @@ public record Pipeline(
      * @param connectorPrefix begins the names of their connectors; null for the pipeline's name and a dash
      */
     public record ShortForm(
-            List<Source> sources,
-            List<Sink> sinks,
+            List<Endpoint> sources,
+            List<Endpoint> sinks,
             List<Entry> entries,
             @Nullable String registryUrl,
             @Nullable String connectorPrefix) {
@@ -187,6 +190,23 @@ public record Pipeline(
             @Nullable Long intervalMs,
             boolean printed) {
 
+        public static final String URL = "connection.url";
+        static final String USER = "connection.user";
+        static final String PASSWORD = "connection.password";
+
+        /** Returns a view with the result of {@link #login}, in which secrets may have been resolved. */
+        public static View of(String title, Map<String, String> login, String query) {
+            return new View(title, login.getOrDefault(URL, ""), login.get(USER), login.get(PASSWORD), query, null);
+        }
+
+        /** Returns the URL and the login by their keys, which tell workers the secrets among them. */
+        public Map<String, String> login() {
+            Map<String, String> login = new HashMap<>(Map.of(URL, url));
+            Optional.ofNullable(user).ifPresent(name -> login.put(USER, name));
+            Optional.ofNullable(password).ifPresent(secret -> login.put(PASSWORD, secret));
+            return login;
+        }
+
         /** Creates a view that a run prints. */
         public View(
                 String title,
@@ -199,7 +219,7 @@ public record Pipeline(
         }
 
         public boolean sharesDatabaseWith(Map<String, String> connector) {
-            return url.equals(connector.get("connection.url"));
+            return url.equals(connector.get(URL));
         }
     }
 }

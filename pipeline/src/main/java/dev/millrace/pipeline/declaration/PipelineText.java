@@ -96,10 +96,10 @@ public final class PipelineText {
         put(keys, "title", view.title().equals(view.query()) ? null : view.title());
         put(
                 keys,
-                "connection.url",
-                LiteralSecrets.BY_NAME.replace("connection.url", view.url(), secret -> LiteralSecrets.HIDDEN));
-        put(keys, "connection.user", view.user());
-        put(keys, "connection.password", view.password() == null ? null : LiteralSecrets.HIDDEN);
+                Pipeline.View.URL,
+                LiteralSecrets.BY_NAME.replace(Pipeline.View.URL, view.url(), secret -> LiteralSecrets.HIDDEN));
+        put(keys, Pipeline.View.USER, view.user());
+        put(keys, Pipeline.View.PASSWORD, view.password() == null ? null : LiteralSecrets.HIDDEN);
         put(keys, "query", view.query());
         put(keys, "interval.ms", view.intervalMs());
         put(keys, "print", view.printed() ? null : Boolean.FALSE);

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -48,7 +47,12 @@ final class Sections {
         List<Entry> sources = parts("sources", "{orders: {path: orders.csv}}");
         List<Entry> sinks = parts("sinks", "{report: {path: report.csv}}");
         List<Entry> both = Stream.concat(sources.stream(), sinks.stream()).toList();
-        var shortForm = new Pipeline.ShortForm(sources(sources), sinks(sinks), both, registryUrl, connectorPrefix());
+        var shortForm = new Pipeline.ShortForm(
+                endpoints(sources, PipelineKeys.SOURCE),
+                endpoints(sinks, PipelineKeys.SINK),
+                both,
+                registryUrl,
+                connectorPrefix());
         var pipeline = new Pipeline(
                 name,
                 directory,
@@ -128,48 +132,19 @@ final class Sections {
         return connectors;
     }
 
-    private List<Source> sources(List<Entry> entries) {
-        List<Source> sources = new ArrayList<>();
-        for (Entry source : entries) {
-            if (runs(source.with(PipelineKeys.SOURCE, source.keys()))) {
-                String topic = source.get("topic").word();
-                if (topic != null) {
-                    TopicNames.require(
-                            topic, Text.of(source.get("topic").place().at(), ": topic: '" + topic + "'"));
-                }
-                sources.add(new Source(
-                        endpoint(source),
-                        source.get("key").names(),
-                        Boolean.TRUE.equals(source.get("follow").flag()),
-                        source.get("cursor").word(),
-                        Boolean.TRUE.equals(source.get("mirror").flag()),
-                        source.get("every").word()));
-            }
-        }
-        return List.copyOf(sources);
-    }
-
-    private List<Sink> sinks(List<Entry> entries) {
+    private List<Endpoint> endpoints(List<Entry> entries, PipelineKeys keys) {
         return entries.stream()
-                .filter(sink -> runs(sink.with(PipelineKeys.SINK, sink.keys())))
-                .map(sink -> new Sink(
-                        endpoint(sink),
-                        sink.get("from").names(),
-                        sink.get("table").word(),
-                        events(sink.get("events"))))
+                .filter(entry -> runs(entry.with(keys, entry.keys())))
+                .map(this::endpoint)
                 .toList();
-    }
-
-    private static Sink.@Nullable Events events(Entry events) {
-        String word = events.word();
-        if (word != null && !word.equals("append") && !word.equals("upsert")) {
-            throw events.place().error("is '" + word + "': set it to append or upsert");
-        }
-        return word == null ? null : Sink.Events.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     private Endpoint endpoint(Entry part) {
         TopicNames.requirePart(part.name(), quoted(part));
+        String topic = part.get("topic").word();
+        if (topic != null) {
+            TopicNames.require(topic, Text.of(part.get("topic").place().at(), ": topic: '" + topic + "'"));
+        }
         Map<String, String> select = new LinkedHashMap<>();
         for (Entry field : part.get("select").entries("{total: value.count * value.price}")) {
             select.put(field.name(), field.requiredText("write an expression, such as value.count * 2"));
@@ -251,9 +226,9 @@ final class Sections {
             String query = entry.get("query").requiredText("write the SELECT statement to print");
             var view = new Pipeline.View(
                     Objects.requireNonNullElse(entry.get("title").text(), query),
-                    databaseOf(entry.get("connection.url"), shortForm),
-                    entry.get("connection.user").text(),
-                    entry.get("connection.password").text(),
+                    databaseOf(entry.get(Pipeline.View.URL), shortForm),
+                    entry.get(Pipeline.View.USER).text(),
+                    entry.get(Pipeline.View.PASSWORD).text(),
                     query,
                     entry.get("interval.ms").positive(Long.MAX_VALUE),
                     !Boolean.FALSE.equals(entry.get("print").flag()));
@@ -262,8 +237,7 @@ final class Sections {
             }
             if (view.intervalMs() != null
                     && connectors.values().stream().noneMatch(view::sharesDatabaseWith)
-                    && shortForm.sinks().stream()
-                            .noneMatch(sink -> view.url().equals(sink.endpoint().url()))) {
+                    && shortForm.sinks().stream().noneMatch(sink -> view.url().equals(sink.url()))) {
                 throw entry.get("interval.ms")
                         .place()
                         .error(Text.format("needs a sink with the same {connection.url}: copy it from there"));
@@ -276,7 +250,7 @@ final class Sections {
     /** Returns the URL of a query. The default is the only database under {@code sinks}. */
     private static String databaseOf(Entry url, Pipeline.ShortForm shortForm) {
         List<String> databases = shortForm.sinks().stream()
-                .flatMap(sink -> Stream.ofNullable(sink.endpoint().url()))
+                .flatMap(sink -> Stream.ofNullable(sink.url()))
                 .filter(address -> address.startsWith("jdbc:"))
                 .distinct()
                 .toList();

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.deployed;
 
+import dev.millrace.connect.plugin.UsualSettings;
 import dev.millrace.connect.worker.InternalTopics;
 import dev.millrace.pipeline.graph.DeadLetterTopics;
 import dev.millrace.pipeline.graph.PlannedTopics;
@@ -25,8 +26,8 @@ public record Wiring(Set<String> inputs, Set<String> outputs, Set<String> deadLe
     static Wiring ofSource(Map<String, String> config, Set<String> used, List<String> claims, Set<String> existing) {
         // The settings that name topics are a guess, except for those that most sources share.
         Stream<String> planned = planned(config, used).stream()
-                .filter(topic -> existing.contains(topic)
-                        || topic.equals(config.getOrDefault("topic", config.get("kafka.topic"))));
+                .filter(topic ->
+                        existing.contains(topic) || UsualSettings.topics(config).anyMatch(topic::equals));
         Stream<String> claimed = claims.stream().filter(claim -> !claim.endsWith("*"));
         return of(
                 config,

@@ -1,6 +1,10 @@
 package dev.millrace.pipeline.graph;
 
+import dev.millrace.connect.plugin.UsualSettings;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.contract.end.KeyKind;
+import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,39 +14,49 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the topics that a source would write if it had records for them. Connect's API has no call for that, so the names
- * come from the settings that most sources share, and from those that a task declares.
+ * Predicts the topics and keys of a source's records after its transformations. Plans load no transformation, so the names of their classes
+ * and their assignments must tell. The settings of deployed pipelines depend on these rules.
  */
 public final class PlannedTopics {
 
-    private static final String PREFIX = "topic.prefix";
-    private static final Pattern NAMES_TOPIC = Pattern.compile("(.*\\.)?topic(\\.name)?");
-    private static final Pattern NAMES_TABLES =
-            Pattern.compile("(table|collection)\\.(whitelist|include\\.list)|index\\.names");
+    private static final Pattern ROUTES =
+            Pattern.compile("(?s)transforms\\.[^.]+\\.(type=.*(Router|Topic).*|set=(.*[;\\n])?\\s*topic\\s*=(?!=).*)");
+    private static final Pattern SETS_KEY =
+            Pattern.compile("(?s)transforms\\.[^.]+\\.(type=.*Key.*|set=(.*[;\\n])?\\s*key\\b.*)");
 
     private PlannedTopics() {}
 
+    /** Returns the topics that a source's end declares; none if a transformation may change them. */
+    public static List<Topics> certain(SourceEnd end, Map<String, String> config) {
+        return has(config, ROUTES) ? List.of() : end.topics(config);
+    }
+
+    /** Returns the meaning of the keys in those topics. That of events is {@link KeyKind#NONE}. */
+    public static KeyKind keys(SourceEnd end, Map<String, String> config) {
+        KeyKind own = end.keyKind(config);
+        if (own == KeyKind.EVENTS) {
+            return KeyKind.NONE;
+        }
+        return changesKeys(config) ? KeyKind.OPTIONAL : own;
+    }
+
+    public static boolean changesKeys(Map<String, String> config) {
+        return has(config, SETS_KEY);
+    }
+
+    private static boolean has(Map<String, String> config, Pattern setting) {
+        return config.entrySet().stream().map(Object::toString).anyMatch(setting.asMatchPredicate());
+    }
+
     /**
-     * Returns the topics after the source's routers.
+     * Returns the topics that a source may write if it has records for them.
      *
      * @param declared the topics that its tasks have named, before the routers
      * @param written the topics that it has written; if one is not among the planned, the source names topics in another way
      */
     public static Set<String> of(Map<String, String> config, Set<String> declared, Set<String> written) {
         Set<String> planned = new HashSet<>(declared);
-        String prefix = config.getOrDefault(PREFIX, "");
-        config.forEach((setting, value) -> {
-            if (NAMES_TOPIC.matcher(setting).matches()) {
-                planned.add(value.strip());
-            } else if (NAMES_TABLES.matcher(setting).matches()) {
-                for (String table : ConnectorDefinition.list(value)) {
-                    planned.add(prefix + table);
-                    planned.add(prefix + "." + table); // Debezium's form.
-                }
-            } else if (setting.equals("query")) {
-                planned.add(prefix);
-            }
-        });
+        planned.addAll(UsualSettings.possibleTopics(config));
         Set<String> routed = routed(config, planned);
         return routed.containsAll(written) ? routed : written;
     }

@@ -14,6 +14,7 @@ import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.pipeline.sql.SqlTypes;
 import dev.millrace.pipeline.sql.StoredQuery;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd.Use;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.problem.Problem;
@@ -159,13 +160,19 @@ final class InputTables {
     /** A guess from today's files may be too narrow for the records in the topic, and would change the plan with each edit. */
     private static Column widest(Column column, QuerySource source, List<Column> known) {
         boolean isUntyped = column.mark() == Column.Mark.UNTYPED;
-        if (!source.end().guessesType(source.config(), column.name())
-                || (source.selected().contains(column.name()) && !isUntyped)) {
+        if (!source.guessesType(column.name()) || (source.selected().contains(column.name()) && !isUntyped)) {
             return isUntyped ? column.with(null) : column;
         }
         return Column.named(column.name(), known)
                 .map(former -> SqlTypes.wider(former, column))
                 .orElse(column);
+    }
+
+    /** Returns the setting that declares a column's type, of a source that guesses them. */
+    Optional<String> typeSetting() {
+        return sources.stream()
+                .flatMap(source -> source.end().settings(SettingRole.COLUMN_TYPE).stream())
+                .findFirst();
     }
 
     boolean recomputes() {

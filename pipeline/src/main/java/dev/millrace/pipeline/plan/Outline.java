@@ -39,9 +39,6 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
     private static final String SHOW = "show.";
     private static final String TITLE = "title";
     private static final String QUERY = "query";
-    private static final String URL = "connection.url";
-    private static final String USER = "connection.user";
-    private static final String PASSWORD = "connection.password";
 
     /**
      * The topics of a job.
@@ -126,9 +123,7 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
             String prefix = SHOW + i + ".";
             annotations.put(prefix + TITLE, view.title());
             annotations.put(prefix + QUERY, view.query());
-            annotations.put(prefix + URL, view.url());
-            Optional.ofNullable(view.user()).ifPresent(user -> annotations.put(prefix + USER, user));
-            Optional.ofNullable(view.password()).ifPresent(password -> annotations.put(prefix + PASSWORD, password));
+            view.login().forEach((key, value) -> annotations.put(prefix + key, value));
         }
         return annotations;
     }
@@ -143,13 +138,7 @@ public record Outline(Map<String, Job> jobs, List<Pipeline.View> views, Map<Stri
             List<Pipeline.View> views = new ArrayList<>();
             for (int i = 0; annotations.containsKey(SHOW + i + "." + QUERY); i++) {
                 Map<String, String> view = ConnectorDefinition.withPrefix(SHOW + i + ".", annotations);
-                views.add(new Pipeline.View(
-                        view.getOrDefault(TITLE, ""),
-                        view.getOrDefault(URL, ""),
-                        view.get(USER),
-                        view.get(PASSWORD),
-                        requireNonNull(view.get(QUERY)),
-                        null));
+                views.add(Pipeline.View.of(view.getOrDefault(TITLE, ""), view, requireNonNull(view.get(QUERY))));
             }
             return new Outline(
                     JSON.readValue(annotations.getOrDefault(JOBS, "{}"), new TypeReference<>() {}),

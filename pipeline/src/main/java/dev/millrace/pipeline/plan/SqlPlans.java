@@ -186,8 +186,11 @@ final class SqlPlans {
                     .toList();
             return untyped.isEmpty() || !error.isOfTypes()
                     ? ""
-                    : "; the files have no value in " + String.join(", ", untyped)
-                            + " yet: give them a row, or declare a type in their source, as with config: {field.NAME.type: decimal}";
+                    : "; the files have no value in " + String.join(", ", untyped) + " yet: give them a row"
+                            + inputs.typeSetting()
+                                    .map(setting -> ", or declare a type in their source, as with config: {" + setting
+                                            + ": decimal}")
+                                    .orElse("");
         }
 
         private Table describe(String name) {

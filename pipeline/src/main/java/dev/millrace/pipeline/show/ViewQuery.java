@@ -30,9 +30,6 @@ public record ViewQuery(Pipeline.View view, Ends ends, List<ClassLoader> users) 
     private static final Logger LOG = LoggerFactory.getLogger(ViewQuery.class);
     private static final int TABLES_MAX = 10;
 
-    /** H2's state for a table that exists in another letter case. */
-    private static final String OTHER_CASE = "42S03";
-
     private interface Reader {
         Rows read(Connection connection) throws SQLException;
     }
@@ -122,9 +119,7 @@ public record ViewQuery(Pipeline.View view, Ends ends, List<ClassLoader> users) 
     }
 
     private PipelineException failure(SQLException e) {
-        String reason = OTHER_CASE.equals(e.getSQLState())
-                ? "the table's name has another letter case: put the names of tables and columns in double quotes"
-                : String.valueOf(e.getMessage()).replace(view.url(), shownUrl());
+        String reason = sql().explain(view.url(), e).replace(view.url(), shownUrl());
         return new PipelineException("show: '" + view.query() + "' failed on " + shownUrl() + ": " + reason, e);
     }
 

@@ -2,11 +2,12 @@ package dev.millrace.pipeline.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.millrace.connect.plugin.UsualSettings;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.Hints;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
@@ -54,10 +55,9 @@ final class TransformCases {
                 .map(TestNode::map)
                 .orElse(Map.of())
                 .forEach((name, value) -> headers.add(name, TestData.value(null, value), null));
-        String ownTopic = Stream.of("topics", "topic", "kafka.topic")
-                .map(config::get)
-                .filter(Objects::nonNull)
-                .map(topics -> topics.split(",", 2)[0].trim())
+        String ownTopic = Stream.concat(
+                        ConnectorDefinition.list(config.get(ConnectorDefinition.TOPICS)).stream(),
+                        UsualSettings.topics(config))
                 .findFirst()
                 .orElse("test");
         return new SourceRecord(

@@ -12,6 +12,7 @@ import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.UsualSettings;
 import dev.millrace.connect.worker.Clients;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.client.TopicKindClient;
@@ -168,8 +169,7 @@ public final class Footprints implements AutoCloseable {
 
     /** A wrong guess only keeps a topic from being purged. */
     private static List<String> possibleTopics(Map<String, String> source) {
-        List<String> named = Stream.of("topic", "kafka.topic", "topic.prefix")
-                .map(setting -> source.getOrDefault(setting, "").strip())
+        List<String> named = UsualSettings.topics(source, UsualSettings.TOPIC_PREFIX)
                 .filter(Topic::isValid)
                 .map(start -> start + Footprint.ANY)
                 .toList();

@@ -8,7 +8,9 @@ import dev.millrace.connect.task.PlainValues;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.ConfiguredPlugins;
 import dev.millrace.connect.worker.Secrets;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +40,7 @@ record LineSearch(ConfiguredPlugins plugins, Secrets secrets) {
     /** Returns {@code file:line}; nothing unless the row's topic has one source, which reads files and keeps them. */
     Optional<String> find(SinkRecord row, List<Map<String, String>> sources) {
         List<Map<String, String>> writers = sources.stream()
-                .filter(source -> row.topic().equals(source.get("topic")))
+                .filter(source -> plugins.source(source).topics(source).contains(Topics.one(row.topic())))
                 .toList();
         if (writers.size() != 1 || row.value() == null) {
             return Optional.empty();
@@ -59,7 +61,7 @@ record LineSearch(ConfiguredPlugins plugins, Secrets secrets) {
         if (!end.traits(config).containsAll(Set.of(Trait.FILES, Trait.STORED)) || !readOnly.equals(config)) {
             return Optional.empty();
         }
-        end.malformedSetting().ifPresent(setting -> {
+        end.settings(SettingRole.MALFORMED).forEach(setting -> {
             config.put(setting, "skip");
             config.remove(setting + ".topic");
         });

@@ -145,7 +145,13 @@ final class SourceTables {
     }
 
     private Stream<String> files() {
-        return offsets.stream().flatMap(entry -> Optional.ofNullable(entry.offset()).flatMap(end::fileOf).stream());
+        boolean readsFiles = end.traits(source.config()).contains(Trait.FILES);
+        return offsets.stream()
+                .flatMap(entry -> readsFiles
+                                && entry.offset() != null
+                                && entry.offset().get(SourceEnd.FILE) instanceof String file
+                        ? Stream.of(file)
+                        : Stream.empty());
     }
 
     /** Returns the files on a disk that the source has read, and that are gone. */

@@ -10,6 +10,7 @@ import dev.millrace.pipeline.graph.Subscriber;
 import dev.millrace.pipeline.operate.Suspension;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -40,9 +43,8 @@ public final class FormerResults {
                 .filter(job -> configs.containsKey(job.config().connector()))
                 .forEach(job -> ofJobs.addAll(job.inspection().topics().outputs()));
         configs.forEach((name, config) -> {
-            String url =
-                    Part.isSink(config) ? config.get(plan.ends().sink(config).urlSetting()) : null;
-            if (url != null && !url.contains(folder.toAbsolutePath().normalize() + "/")) {
+            String url = Part.isSink(config) ? address(plan.ends().sink(config), config) : "";
+            if (!url.isEmpty() && !url.contains(folder.toAbsolutePath().normalize() + "/")) {
                 sinks.put(name, config);
             }
         });
@@ -103,7 +105,15 @@ public final class FormerResults {
     }
 
     private static String url(ConnectWorker worker, Map<String, String> config) {
-        String setting = worker.worker().plugins().end(config).urlSetting();
-        return worker.worker().secrets().resolve(config).getOrDefault(setting, "");
+        return address(
+                worker.worker().plugins().end(config), worker.worker().secrets().resolve(config));
+    }
+
+    /** Returns the URL or path of a sink's tables; empty for files, which the next run replaces. */
+    private static String address(ConnectorEnd end, Map<String, String> config) {
+        Stream<String> paths = end.hasTables() ? end.settingsOf("path") : Stream.empty();
+        return Stream.concat(Stream.of(end.urlSetting()), paths)
+                .map(setting -> config.getOrDefault(setting, ""))
+                .collect(Collectors.joining());
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connect.secret.LiteralSecrets;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.end.SettingRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,13 +34,9 @@ record InputIdentity(Set<String> topicIds, int checksum) {
     private static List<String> selection(RunningWorker worker, DeployedPart part) {
         List<String> prefixes = new ArrayList<>(TRANSFORMS);
         var end = worker.plugins().source(part.config());
-        prefixes.addAll(List.of(SqlJob.TEXT_SETTING, end.urlSetting(), "connection.user", "query"));
-        prefixes.addAll(end.selection());
-        end.keys().forEach((setting, key) -> {
-            if (key.equals("path") || key.equals("tables")) {
-                prefixes.add(setting);
-            }
-        });
+        prefixes.addAll(List.of(SqlJob.TEXT_SETTING, end.urlSetting()));
+        prefixes.addAll(end.settings(SettingRole.SELECTION));
+        end.settingsOf("path", "tables").forEach(prefixes::add);
         return prefixes;
     }
 

@@ -6,6 +6,10 @@ import dev.millrace.pipeline.operate.DeployedPipeline;
 import dev.millrace.pipeline.operate.Operation;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.pipeline.operate.OperationRequest.Action;
+import dev.millrace.pipeline.operate.purge.Purge;
+import dev.millrace.pipeline.operate.recompute.Recompute;
+import dev.millrace.pipeline.operate.reload.Reload;
+import dev.millrace.pipeline.operate.verify.Verify;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -39,7 +43,12 @@ public final class OperationRunner implements Operations, AutoCloseable {
     private boolean closed;
 
     public OperationRunner(ConnectWorker worker) {
-        this(worker, Actions::operation);
+        this(worker, action -> switch (action) {
+            case VERIFY, REPAIR -> new Verify();
+            case RELOAD -> new Reload();
+            case RECOMPUTE, CLEAR -> new Recompute();
+            case PURGE -> new Purge();
+        });
     }
 
     public OperationRunner(ConnectWorker worker, Function<Action, Operation> actions) {

@@ -12,11 +12,13 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.LogStatus.Phase;
+import dev.millrace.rows.contract.end.SettingRole;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -163,8 +165,14 @@ final class Transit {
     private boolean hasSent(DeployedPart source, long untilMs, Findings findings) {
         Map<String, String> config = worker.secrets().resolve(source.config());
         boolean isMirror = Mirror.isEnabled(config);
-        String setting = config.get(isMirror ? Mirror.INTERVAL_MS : "poll.interval.ms");
-        long pauseMs = setting == null ? USUAL_POLL_MS : Long.parseLong(setting.strip());
+        List<String> settings = isMirror
+                ? List.of(Mirror.INTERVAL_MS)
+                : worker.plugins().source(config).settings(SettingRole.POLL_INTERVAL);
+        long pauseMs = settings.stream()
+                .flatMap(setting -> Stream.ofNullable(config.get(setting)))
+                .mapToLong(value -> Long.parseLong(value.strip()))
+                .findFirst()
+                .orElse(USUAL_POLL_MS);
         if (pauses(source) && (pauseMs < 0 || pauseMs > PAUSE_MS_MAX)) {
             findings.note(source.connector()
                     + (pauseMs < 0 ? " does not follow its source" : " reads its source every " + pauseMs / 1000 + " s")

@@ -2,7 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.Topics;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,9 +36,9 @@ final class BadRecords {
     }
 
     /** Call it after the source's transformations are added. */
-    void addTo(Draft source, SourceEnd type) {
+    void addTo(SourceDraft source) {
         if (tolerated) {
-            type.malformedSetting().ifPresent(setting -> {
+            source.end().settings(SettingRole.MALFORMED).forEach(setting -> {
                 source.set(setting, "dead-letter");
                 source.set(setting + ".topic", malformed);
                 String topic = source.get(setting + ".topic");
@@ -50,8 +50,8 @@ final class BadRecords {
     }
 
     /** A sink of bad records has nowhere to put its own. */
-    void addTo(Draft sink, Subscription subscription) {
-        if (tolerated && !subscription.reads(Topics.one(deadLetters))) {
+    void addTo(SinkDraft sink) {
+        if (tolerated && !sink.reads(Topics.one(deadLetters))) {
             tolerate(sink);
         }
     }
@@ -65,7 +65,7 @@ final class BadRecords {
         }
     }
 
-    private void tolerate(Draft draft) {
+    private void tolerate(Draft<?> draft) {
         draft.set("errors.tolerance", "all");
         draft.set(ConnectorDefinition.DLQ_TOPIC, deadLetters);
         draft.set("errors.deadletterqueue.context.headers.enable", "true");

@@ -50,9 +50,9 @@ final class Converters {
         return connectorsWith(job).isEmpty() ? format() : pipeline.format();
     }
 
-    void addTo(Draft draft) {
+    void addTo(Draft<?> draft) {
         Map<String, String> config = draft.config();
-        List<String> connectors = connectorsWith(draft.endpoint().place());
+        List<String> connectors = connectorsWith(draft.place());
         for (String converter : List.of(WorkerConfig.KEY_CONVERTER, WorkerConfig.VALUE_CONVERTER)) {
             if (!connectors.isEmpty() && !draft.isGiven(converter)) {
                 shared(converter, connectors, draft).forEach(config::putIfAbsent);
@@ -67,12 +67,11 @@ final class Converters {
         });
     }
 
-    private Map<String, String> shared(String converter, List<String> connectors, Draft draft) {
+    private Map<String, String> shared(String converter, List<String> connectors, Draft<?> draft) {
         Map<String, String> first = settings(connectors.get(0), converter);
         for (String other : connectors) {
             if (!Objects.equals(first.get(converter), settings(other, converter).get(converter))) {
-                throw draft.endpoint()
-                        .place()
+                throw draft.place()
                         .error("shares topics with the connectors " + connectors.get(0) + " and " + other
                                 + ", which differ in " + converter + ": give them the same, or set it under config:");
             }

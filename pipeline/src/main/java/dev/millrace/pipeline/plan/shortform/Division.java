@@ -2,12 +2,11 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.rows.contract.end.RecordKeys;
-import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.KeyKind;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -39,27 +39,25 @@ final class Division {
     }
 
     /** Notes the order that the topics of a source need. Call this and {@link #noteSink} for all parts before the first is divided. */
-    void noteSource(Source source, SourceEnd type, Draft draft, Writer writer) {
-        if (source.mirror()) {
-            keepOrder(topicsOf(writer), "a mirror keeps transactions whole");
-        } else if (type.recordKeys(draft.config()) == RecordKeys.NONE
+    void noteSource(SourceDraft source) {
+        if (source.isMirror()) {
+            keepOrder(source.possibleTopics(), "a mirror keeps transactions whole");
+        } else if (source.keys() == KeyKind.NONE
                 && jobs.values().stream()
                         .flatMap(job -> job.readAsTables().stream())
-                        .anyMatch(table -> writes(writer, table))) {
+                        .anyMatch(source::mayWrite)) {
             keepOrder(
-                    topicsOf(writer),
-                    "a job takes the last row of each key from " + writer.place() + ", which has no key");
+                    source.possibleTopics(),
+                    "a job takes the last row of each key from " + source.place() + ", which has no key");
         }
     }
 
-    void noteSink(Draft draft) {
-        boolean isOneFile = draft.has(Trait.ONE_FILE);
-        if (isOneFile || draft.has(Trait.OWN_KEYS)) {
-            keepOrder(
-                    draft.topics(),
-                    Text.of(
-                            draft.endpoint().place().key(),
-                            isOneFile ? " writes one file" : " may have keys of its own"));
+    void noteSink(SinkDraft sink) {
+        if (sink.writesOneFile()) {
+            keepOrder(sink.topics(), Text.of(sink.place().key(), " writes one file"));
+        } else if (sink.mode() == WriteMode.CUSTOM
+                || (sink.mode() != WriteMode.APPEND && sink.isGiven(ConnectorDefinition.TRANSFORMS))) {
+            keepOrder(sink.topics(), Text.of(sink.place().key(), " may have keys of its own"));
         }
     }
 
@@ -67,31 +65,31 @@ final class Division {
         topics.forEach(each -> undivided.putIfAbsent(each, reason));
     }
 
-    void divideSource(Source source, SourceEnd type, Draft draft, Writer writer) {
-        Optional<Object> order = reasonForOrder(topicsOf(writer));
+    void divideSource(SourceDraft draft) {
+        Optional<Object> order = reasonForOrder(draft.possibleTopics());
         if (count > 1
                 && order.isEmpty()
                 && !draft.get(TopicKindRules.PARTITIONS).isEmpty()) {
             draft.set(TopicKindRules.PARTITIONS, Integer.toString(count));
         }
-        divide(draft, () -> order.or(() -> needsOneReader(source, type, draft, writer))
-                .or(() -> type.divide(draft)));
+        divide(draft, () -> order.or(() -> needsOneReader(draft))
+                .or(() -> draft.end().divide(draft)));
     }
 
-    private Optional<Object> needsOneReader(Source source, SourceEnd type, Draft draft, Writer writer) {
-        RecordKeys keys = type.recordKeys(draft.config());
-        if (!source.key().isEmpty() || keys == RecordKeys.NAMED || keys == RecordKeys.OPTIONAL) {
+    private Optional<Object> needsOneReader(SourceDraft draft) {
+        if (!draft.endpoint().names("key").isEmpty()
+                || Set.of(KeyKind.NAMED, KeyKind.OPTIONAL).contains(draft.keys())) {
             return Optional.of("a key may occur twice, and its last row counts");
         }
         if (jobs.values().stream()
                 .filter(JobTopics::closesByTime)
-                .anyMatch(job -> !job.inputPatterns().isEmpty()
-                        || job.inputs().stream().anyMatch(input -> writes(writer, input)))) {
+                .anyMatch(job ->
+                        !job.inputPatterns().isEmpty() || job.inputs().stream().anyMatch(draft::mayWrite))) {
             return Optional.of("the rows of a slower task could be late for a job's windows");
         }
-        boolean hasOtherPartitions = writer.topics() == null
+        boolean hasOtherPartitions = draft.topics().isEmpty()
                 || pipeline.topics().entrySet().stream()
-                        .filter(topic -> writes(writer, topic.getKey()))
+                        .filter(topic -> draft.mayWrite(topic.getKey()))
                         .map(topic -> topic.getValue().partitions())
                         .anyMatch(partitions -> partitions != null && partitions < count);
         return hasOtherPartitions
@@ -99,16 +97,16 @@ final class Division {
                 : Optional.empty();
     }
 
-    void divideSink(Draft draft, Subscription subscription) {
+    void divideSink(SinkDraft draft) {
         boolean readsJavaJob = jobs.entrySet().stream()
                 .filter(job -> !isQuery(job.getKey()))
                 .flatMap(job -> job.getValue().outputs().stream())
-                .anyMatch(topic -> subscription.reads(Topics.one(topic)));
-        divide(draft, () -> reasonForOrder(subscription.topics())
+                .anyMatch(topic -> draft.reads(Topics.one(topic)));
+        divide(draft, () -> reasonForOrder(draft.topics())
                 .or(() -> draft.has(Trait.ONE_WRITER)
                         ? Optional.of("an embedded database has one writer")
                         : Optional.empty())
-                .or(() -> readsJavaJob && draft.has(Trait.INFERS_KEY_COLUMNS)
+                .or(() -> readsJavaJob && draft.has(Trait.DATABASE)
                         ? Optional.of("the columns for the keys of a job in Java are found from its rows")
                         : Optional.empty()));
     }
@@ -120,22 +118,13 @@ final class Division {
     }
 
     /** @param obstacle returns the reason for one task, or prepares the part for more */
-    private void divide(Draft part, Supplier<Optional<Object>> obstacle) {
+    private void divide(Draft<?> part, Supplier<Optional<Object>> obstacle) {
         if (count > 1 && !part.isGiven(ConnectorDefinition.TASKS_MAX)) {
             obstacle.get()
                     .ifPresentOrElse(
-                            reason ->
-                                    limits.add(Text.of(part.endpoint().place().key(), " runs with one task: ", reason)),
+                            reason -> limits.add(Text.of(part.place().key(), " runs with one task: ", reason)),
                             () -> part.set(ConnectorDefinition.TASKS_MAX, Integer.toString(count)));
         }
-    }
-
-    private static boolean writes(Writer writer, String topic) {
-        return topicsOf(writer).stream().anyMatch(topics -> topics.includes(topic));
-    }
-
-    private static List<Topics> topicsOf(Writer writer) {
-        return writer.topics() == null ? List.of(Topics.ANY) : writer.known();
     }
 
     private Optional<Object> reasonForOrder(List<Topics> topics) {

@@ -8,16 +8,14 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndDraft;
-import dev.millrace.rows.contract.end.SourceEnd;
+import dev.millrace.rows.contract.end.SettingRole;
+import dev.millrace.rows.contract.end.SqlAccess;
 import dev.millrace.rows.contract.end.Topics;
-import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of one source or sink, each with the key that it comes from. Its {@code config} has the last word. */
-final class Draft implements EndDraft {
+abstract class Draft<E extends ConnectorEnd> implements EndDraft {
 
     private static final String TRANSFORMS = "transforms";
     private static final String PREDICATES = "predicates";
@@ -43,30 +41,31 @@ final class Draft implements EndDraft {
     private final List<String> transforms = new ArrayList<>();
     private final List<String> predicates = new ArrayList<>();
 
-    private final ConnectorEnd end;
-    private final Set<Trait> declared = EnumSet.noneOf(Trait.class);
-    private final Set<String> hiddenKeys = new HashSet<>();
-    private List<Topics> topics = List.of();
-    private boolean inputEnds;
+    private final E end;
 
-    Draft(Endpoint endpoint, ConnectorEnd end, Pipeline pipeline) {
+    Draft(Endpoint endpoint, E end, Pipeline pipeline) {
         String onWorkers = pipeline.variables().get("pipeline.dir");
         this.endpoint = endpoint;
         this.end = end;
         this.connectorName = PartNames.onWorkers(pipeline, endpoint.name());
         this.directory = onWorkers == null ? pipeline.directory() : Path.of(onWorkers);
         this.dataFolder = pipeline.variables().get("data.dir");
-        set(ConnectorDefinition.CONNECTOR_CLASS, end.connectorClass(), "type");
+        set(ConnectorDefinition.CONNECTOR_CLASS, end.connectorClass(), endpoint.at("type"));
     }
 
-    /** Keeps a key from the end, because the pipeline translates it. */
-    void hide(String key) {
-        hiddenKeys.add(key);
+    /** Returns whether a key is kept from the end, because the pipeline translates it. */
+    boolean hides(String key) {
+        return false;
     }
 
-    void setTopics(List<Topics> topics, boolean inputEnds) {
-        this.topics = topics;
-        this.inputEnds = inputEnds;
+    Place place() {
+        return endpoint.place();
+    }
+
+    /** Returns the value that the end has set, whatever the entry's {@code config} has. */
+    @Nullable
+    String ownValue(String setting) {
+        return settings.get(setting);
     }
 
     Endpoint endpoint() {
@@ -78,13 +77,13 @@ final class Draft implements EndDraft {
     }
 
     @Override
-    public ConnectorEnd end() {
+    public E end() {
         return end;
     }
 
     @Override
     public @Nullable String value(String key) {
-        return hiddenKeys.contains(key) ? null : endpoint.entry().get(key).word();
+        return hides(key) ? null : endpoint.entry().get(key).word();
     }
 
     @Override
@@ -92,13 +91,17 @@ final class Draft implements EndDraft {
         if (key.equals("path")) {
             return endpoint.paths(); // A comma is a part of its path.
         }
-        return hiddenKeys.contains(key) ? List.of() : endpoint.entry().get(key).names();
+        return hides(key) ? List.of() : endpoint.names(key);
+    }
+
+    @Override
+    public Map<String, String> entries(String key) {
+        return endpoint.entry().get(key).settings();
     }
 
     @Override
     public boolean flag(String key) {
-        return !hiddenKeys.contains(key)
-                && Boolean.TRUE.equals(endpoint.entry().get(key).flag());
+        return !hides(key) && endpoint.flag(key);
     }
 
     @Override
@@ -122,21 +125,6 @@ final class Draft implements EndDraft {
     }
 
     @Override
-    public List<Topics> topics() {
-        return topics;
-    }
-
-    /** Returns whether this part writes or reads one of some topics. */
-    boolean uses(Topics others) {
-        return topics.stream().anyMatch(others::overlaps);
-    }
-
-    @Override
-    public boolean inputEnds() {
-        return inputEnds;
-    }
-
-    @Override
     public boolean keepsColumns() {
         return end.runs(this) && endpoint.select().isEmpty() && !isGiven(TRANSFORMS);
     }
@@ -144,22 +132,6 @@ final class Draft implements EndDraft {
     @Override
     public Set<String> fieldsRead() {
         return isGiven(TRANSFORMS) ? Set.of("*") : Expressions.fieldsRead(endpoint);
-    }
-
-    @Override
-    public void declare(Trait trait, boolean holds) {
-        if (holds) {
-            declared.add(trait);
-        }
-    }
-
-    @Override
-    public boolean has(Trait trait) {
-        return declared.contains(trait) || end.traits(config()).contains(trait);
-    }
-
-    Set<Trait> declared() {
-        return declared;
     }
 
     @Override
@@ -202,13 +174,6 @@ final class Draft implements EndDraft {
         if (value != null) {
             settings.put(setting, value);
             origins.put(setting, origin);
-        }
-    }
-
-    /** Makes the validation of a source refuse an input without this column, if it can. */
-    void requireColumn(String column, Place origin) {
-        if (declared.contains(Trait.CHECKS_COLUMNS)) {
-            add(SourceEnd.REQUIRED_COLUMNS, column, origin);
         }
     }
 
@@ -287,5 +252,25 @@ final class Draft implements EndDraft {
                 .keySet()
                 .forEach(key -> all.put(key, endpoint.at("config").child(key)));
         return all;
+    }
+
+    /** Returns a query of {@code show:} with the complete URL and the login of this entry. */
+    Pipeline.View complete(Pipeline.View view) {
+        String url = end.urlSetting();
+        if (end.type() instanceof SqlAccess sql) {
+            set(url, sql.forQueries(get(url)));
+        }
+        return new Pipeline.View(
+                view.title(),
+                config().getOrDefault(url, view.url()),
+                view.user() == null ? valueOf(SettingRole.USER) : view.user(),
+                view.user() == null ? valueOf(SettingRole.PASSWORD) : view.password(),
+                view.query(),
+                view.intervalMs(),
+                view.printed());
+    }
+
+    private @Nullable String valueOf(SettingRole role) {
+        return end.settings(role).stream().findFirst().map(config()::get).orElse(null);
     }
 }

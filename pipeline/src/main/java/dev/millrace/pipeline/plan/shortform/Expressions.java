@@ -5,9 +5,6 @@ import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.declaration.Sink;
-import dev.millrace.pipeline.declaration.Source;
-import dev.millrace.rows.contract.end.SourceEnd;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,44 +40,14 @@ public final class Expressions {
 
     /** Compiles one expression if a pipeline has any. The first one loads 1,700 classes. */
     public static void preload(Pipeline pipeline, Plugins plugins) {
-        Stream<Endpoint> ends = Stream.concat(
-                pipeline.shortForm().sources().stream().map(Source::endpoint),
-                pipeline.shortForm().sinks().stream().map(Sink::endpoint));
+        Stream<Endpoint> ends =
+                Stream.concat(pipeline.shortForm().sources().stream(), pipeline.shortForm().sinks().stream());
         if (ends.anyMatch(end -> end.where() != null || !end.select().isEmpty())) {
             try (Transformation<?> filter = plugins.find(
                             PluginType.TRANSFORMATION, PACKAGE + "ExpressionFilter", "where")
                     .newInstance(Transformation.class)) {
                 filter.configure(Map.of("condition", "value.id > 0"));
             }
-        }
-    }
-
-    /** Translates a source with its expressions. A key that {@code select} computes is taken after them, unless it is a table's. */
-    static void translate(Source source, SourceEnd type, Draft draft) {
-        Endpoint endpoint = source.endpoint();
-        boolean computesKey = endpoint.url() == null && source.key().stream().anyMatch(endpoint.select()::containsKey);
-        if (computesKey) {
-            draft.hide("key");
-        }
-        type.configure(draft);
-        if (!type.takes("key")) {
-            keyFromValue(draft.values("key"), draft);
-        }
-        addTo(draft);
-        columns(endpoint).forEach(draft::requireColumn);
-        if (computesKey) {
-            keyFromValue(source.key(), draft);
-            source.key().stream()
-                    .filter(column -> !endpoint.select().containsKey(column))
-                    .forEach(column -> draft.requireColumn(column, endpoint.at("key")));
-        }
-    }
-
-    private static void keyFromValue(List<String> fields, Draft draft) {
-        if (!fields.isEmpty()) {
-            Place place = draft.endpoint().at("key");
-            String transform = draft.transform("key", "org.apache.kafka.connect.transforms.ValueToKey", place);
-            draft.set(transform + "fields", String.join(",", fields), place);
         }
     }
 
@@ -93,7 +60,7 @@ public final class Expressions {
                 .collect(Collectors.toSet());
     }
 
-    static void addTo(Draft draft) {
+    static void addTo(Draft<?> draft) {
         Endpoint endpoint = draft.endpoint();
         if (endpoint.where() != null) {
             Place place = endpoint.at("where");

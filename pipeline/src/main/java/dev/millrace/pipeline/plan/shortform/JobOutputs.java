@@ -2,12 +2,10 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.pipeline.declaration.Pipeline;
-import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
-import dev.millrace.rows.contract.end.RecordKeys;
-import dev.millrace.rows.contract.end.SinkEnd;
+import dev.millrace.rows.contract.end.KeyKind;
 import dev.millrace.rows.contract.end.Topics;
-import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a sink write a row for each result of a join, and one for each key of a table, whether it appends records or replaces them.
@@ -32,7 +29,7 @@ final class JobOutputs {
     private final Pipeline pipeline;
     private final Collection<JobTopics> jobs;
     private final Map<String, OutputKeys> keys = new TreeMap<>();
-    private final Map<Topics, RecordKeys> keysOfSources = new HashMap<>();
+    private final Map<Topics, KeyKind> keysOfSources = new HashMap<>();
     private final List<Diagnostic> warnings = new ArrayList<>();
 
     JobOutputs(Pipeline pipeline, Collection<JobTopics> jobs) {
@@ -49,8 +46,9 @@ final class JobOutputs {
         return one.isTable() && other.isTable() ? OutputKeys.REKEYED_TABLE : OutputKeys.GIVEN;
     }
 
-    void addSource(Writer source, RecordKeys own) {
-        source.known().forEach(topics -> keysOfSources.put(topics, own));
+    void addSource(SourceDraft source) {
+        KeyKind own = source.isMirror() ? KeyKind.PRIMARY : source.keys();
+        source.topics().forEach(topics -> keysOfSources.put(topics, own));
     }
 
     /**
@@ -58,41 +56,42 @@ final class JobOutputs {
      *
      * @return the topics that the sink reads from their beginning at each start
      */
-    List<String> addTo(Draft sink, Sink.@Nullable Events events, SinkEnd type, Subscription subscription) {
-        List<String> others = topics(OPEN_TO_CHOICE::contains, subscription).stream()
+    List<String> addTo(SinkDraft sink) {
+        String events = sink.value("events");
+        if (events != null && !events.matches("append|upsert")) {
+            throw sink.error("events", "is '{}': set it to append or upsert", events);
+        }
+        boolean appends = "append".equals(events);
+        boolean usesKeys = sink.mode() == WriteMode.UPSERT || sink.mode() == WriteMode.INSERT;
+        List<String> others = topics(OPEN_TO_CHOICE::contains, sink).stream()
                 .filter(topic -> !pipeline.isCompacted(topic))
                 .toList();
         List<String> replaced = others.stream()
                 .filter(topic -> mayRepeatKeys(topic, false, new HashSet<>()))
                 .toList();
-        List<String> appended = new ArrayList<>(topics(OutputKeys.PARTITIONING::equals, subscription));
-        if (events != null && !sink.has(Trait.UPSERTS)) {
-            throw sink.endpoint()
-                    .at("events")
-                    .error("is for a table or index whose config says nothing of keys: remove it");
-        } else if (events == Sink.Events.APPEND) {
+        List<String> appended = new ArrayList<>(topics(OutputKeys.PARTITIONING::equals, sink));
+        if (events != null && !usesKeys) {
+            throw sink.error("events", "is for a table or index whose config says nothing of keys: remove it");
+        } else if (appends) {
             appended.addAll(others);
-        } else if (events == null && sink.has(Trait.UPSERTS) && !replaced.isEmpty()) {
+        } else if (events == null && usesKeys && !replaced.isEmpty()) {
             warnings.add(Diagnostic.warning(
                     sink.connectorName(),
                     Text.of(
-                            sink.endpoint().place().key(),
+                            sink.place().key(),
                             ": events of " + String.join(", ", replaced)
                                     + " with the same key replace each other: give the sink 'events: append' to keep all,"
                                     + " or 'events: upsert' to keep the last of each key")));
         }
-        if (!appended.isEmpty() && sink.has(Trait.UPSERTS)) {
-            String transform = sink.transform(
-                    "key",
-                    "dev.millrace.connector.transforms.DropKey",
-                    sink.endpoint().place());
+        if (!appended.isEmpty() && usesKeys) {
+            String transform = sink.transform("key", "dev.millrace.connector.transforms.DropKey", sink.place());
             sink.set(transform + "topics", String.join(",", appended));
-            if (events == Sink.Events.APPEND) {
+            if (appends) {
                 sink.set(transform + "event.topics", String.join(",", others));
             }
         }
-        List<String> tables = topics(OutputKeys::isTable, subscription);
-        return !tables.isEmpty() && type.keepLastRows(sink, tables, false) ? tables : List.of();
+        List<String> tables = topics(OutputKeys::isTable, sink);
+        return !tables.isEmpty() && sink.end().keepLastRows(sink, tables, false) ? tables : List.of();
     }
 
     List<Diagnostic> warnings() {
@@ -110,8 +109,11 @@ final class JobOutputs {
         if (own == null) {
             return keysOfSources.entrySet().stream()
                     .filter(source -> source.getKey().includes(topic))
-                    .map(source ->
-                            source.getValue() == RecordKeys.PRIMARY ? several : source.getValue() != RecordKeys.NONE)
+                    .map(source -> switch (source.getValue()) {
+                        case EVENTS, NONE -> false;
+                        case UNIQUE, PRIMARY -> several;
+                        case NAMED, OPTIONAL -> true;
+                    })
                     .reduce(Boolean::logicalOr)
                     .orElse(true);
         }
@@ -128,10 +130,10 @@ final class JobOutputs {
         };
     }
 
-    private List<String> topics(Predicate<OutputKeys> wanted, Subscription subscription) {
+    private List<String> topics(Predicate<OutputKeys> wanted, SinkDraft sink) {
         return keys.keySet().stream()
-                .filter(topic -> wanted.test(keys.get(topic))
-                        && subscription.topics().stream().anyMatch(read -> read.includes(topic)))
+                .filter(topic ->
+                        wanted.test(keys.get(topic)) && sink.topics().stream().anyMatch(read -> read.includes(topic)))
                 .toList();
     }
 }

@@ -1,16 +1,11 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.declaration.Durations;
-import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
-import dev.millrace.rows.connect.verify.FormerRows;
-import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Topics;
-import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.streams.plan.OutputKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,28 +17,31 @@ final class Mirrors {
 
     private final List<Writer> mirrors = new ArrayList<>();
 
-    void addSource(Source source, Draft draft, Writer writer) {
-        Endpoint endpoint = source.endpoint();
-        if (source.every() != null && !(source.mirror() && source.follows())) {
-            throw endpoint.at("every")
-                    .error("is the pause of a mirror that follows: set mirror and follow, or remove it");
+    void addSource(SourceDraft source) {
+        boolean follows = source.endpoint().flag("follow");
+        String every = source.value("every");
+        List<String> pauses = source.isMirror()
+                ? List.of(Mirror.INTERVAL_MS)
+                : source.end().settingsOf("every").toList();
+        if (every != null && (!follows || pauses.isEmpty())) {
+            throw source.error(
+                    "every",
+                    source.end().takes("every")
+                            ? "is the pause of a source that follows: set follow, or remove it"
+                            : "is the pause of a mirror that follows: set mirror and follow, or remove it");
         }
-        if (!source.mirror()) {
-            return;
+        if (source.isMirror()) {
+            if (source.value("cursor") != null) {
+                throw source.error("cursor", "a mirror finds changed rows without it: remove it");
+            }
+            source.set(Mirror.ENABLE, "true", "mirror");
+            source.set(Mirror.INTERVAL_MS, follows ? null : Long.toString(MirrorSchedule.ONCE));
+            mirrors.add(Writer.ofSource(source.place(), source.topics()));
         }
-        if (source.cursor() != null) {
-            throw endpoint.at("cursor").error("a mirror finds changed rows without it: remove it");
+        if (every != null) {
+            long pauseMs = Durations.parseMs(every, "pause", source.endpoint().at("every"));
+            pauses.forEach(setting -> source.set(setting, Long.toString(pauseMs), "every"));
         }
-        draft.set(Mirror.ENABLE, "true", endpoint.at("mirror"));
-        if (source.every() != null) {
-            draft.set(
-                    Mirror.INTERVAL_MS,
-                    Long.toString(Durations.parseMs(source.every(), "pause", endpoint.at("every"))),
-                    endpoint.at("every"));
-        } else if (!source.follows()) {
-            draft.set(Mirror.INTERVAL_MS, Long.toString(MirrorSchedule.ONCE));
-        }
-        mirrors.add(writer);
     }
 
     /** A row that moves from one writer to another could be deleted after its arrival. */
@@ -78,14 +76,11 @@ final class Mirrors {
     }
 
     /** Makes a sink of files replace them. Returns whether it does. */
-    boolean addSink(Draft sink, SinkEnd type, Subscription subscription) {
-        if (!mirrors.isEmpty() && sink.has(Trait.NOTES_FORMER_ROWS)) {
-            sink.set(FormerRows.SETTING, "true");
-        }
-        List<String> read = topics().filter(subscription::reads)
+    boolean addSink(SinkDraft sink) {
+        List<String> read = topics().filter(sink::reads)
                 .map(topics -> topics.start() + (topics.isOne() ? "" : "*"))
                 .toList();
-        return !read.isEmpty() && type.keepLastRows(sink, read, true);
+        return !read.isEmpty() && sink.end().keepLastRows(sink, read, true);
     }
 
     private Stream<Topics> topics() {

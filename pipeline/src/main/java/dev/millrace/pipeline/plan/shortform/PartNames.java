@@ -25,11 +25,9 @@ final class PartNames {
             names.put(connector, pipeline.places().place("connectors", connector));
         }
         List<Place> parts = new ArrayList<>();
-        pipeline.shortForm()
-                .sources()
-                .forEach(source -> parts.add(source.endpoint().place()));
+        pipeline.shortForm().sources().forEach(source -> parts.add(source.place()));
         pipeline.jobs().keySet().forEach(job -> parts.add(pipeline.places().place("jobs", job)));
-        pipeline.shortForm().sinks().forEach(sink -> parts.add(sink.endpoint().place()));
+        pipeline.shortForm().sinks().forEach(sink -> parts.add(sink.place()));
         Map<String, Place> connectors = new HashMap<>(names);
         for (Place part : parts) {
             boolean isJob = part.path().get(0).equals("jobs");

@@ -4,8 +4,10 @@ import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Place;
+import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.KeyKind;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -30,7 +32,7 @@ public record QuerySource(
         Set<String> selected,
         Predicate<String> altersColumn) {
 
-    static QuerySource of(Draft draft, Ends ends) {
+    static QuerySource of(SourceDraft draft, Ends ends) {
         Endpoint endpoint = draft.endpoint();
         // The key of a file's row is taken after select, and that of a table's row before.
         return new QuerySource(
@@ -55,9 +57,17 @@ public record QuerySource(
 
     /** Returns whether a record replaces or deletes the row of its key, in a topic with or without keys of the source's own. */
     public boolean changesRows(boolean hasKeys) {
-        boolean repeatsKeys =
-                end.recordKeys(config) != RecordKeys.NONE && !end.traits(config).contains(Trait.EACH_KEY_ONCE);
+        boolean repeatsKeys = !Set.of(KeyKind.NONE, KeyKind.UNIQUE).contains(PlannedTopics.keys(end, config));
         return Mirror.isEnabled(config) || (hasKeys && repeatsKeys);
+    }
+
+    /** Returns whether a column's type follows from the input of the moment, and from no setting. */
+    public boolean guessesType(String column) {
+        List<String> settings = end.settings(SettingRole.COLUMN_TYPE);
+        return !settings.isEmpty()
+                && settings.stream()
+                        .map(setting -> setting.replace("NAME", column))
+                        .noneMatch(setting -> config.keySet().stream().anyMatch(setting::equalsIgnoreCase));
     }
 
     public boolean readsFiles() {

@@ -6,17 +6,18 @@ import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Format;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Places;
-import dev.millrace.pipeline.declaration.Sink;
-import dev.millrace.pipeline.declaration.Source;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
+import dev.millrace.pipeline.graph.PlannedTopics;
+import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.Peers;
-import dev.millrace.rows.contract.end.RecordKeys;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,38 +25,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.internals.Topic;
 
 /** Expands the sources and sinks of one pipeline into its other keys. */
 public final class ShortForm {
-
-    private record SourcePart(Source source, SourceEnd type, Draft draft, Writer writer) {
-
-        /** The config has the last word on a source that is no mirror. */
-        boolean follows() {
-            return source.mirror()
-                    ? source.follows()
-                    : draft.has(Trait.FOLLOWS) || (source.follows() && !draft.has(Trait.FINITE));
-        }
-    }
-
-    private record SinkPart(Draft draft, Subscription subscription) {}
 
     private final Pipeline pipeline;
     private final Ends ends;
     private final Map<String, JobTopics> jobTopics;
     private final BadRecords badRecords;
     private final Converters converters;
-    private final Collisions collisions;
+
     private final JobOutputs jobOutputs;
     private final Division division;
     private final Mirrors mirrors = new Mirrors();
     private final TopicKindRules retention = new TopicKindRules();
     private final Map<String, Pipeline.Topic> topics;
-    private final List<SourcePart> sources = new ArrayList<>();
-    private final List<SinkPart> sinks = new ArrayList<>();
-    private final List<Draft> drafts = new ArrayList<>();
+    private final List<SourceDraft> sources = new ArrayList<>();
+    private final List<SinkDraft> sinks = new ArrayList<>();
+    private final List<Draft<?>> drafts = new ArrayList<>();
 
     private ShortForm(Pipeline pipeline, Ends ends, Map<String, JobTopics> jobTopics) {
         pipeline.shortForm().requireKnownKeys(ends);
@@ -63,7 +53,7 @@ public final class ShortForm {
         this.ends = ends;
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
-        this.collisions = new Collisions(pipeline);
+
         this.jobOutputs = new JobOutputs(pipeline, jobTopics.values());
         this.converters = new Converters(pipeline);
         this.division = new Division(pipeline, jobTopics);
@@ -95,9 +85,9 @@ public final class ShortForm {
     public static List<QuerySource> sourcesOf(Pipeline pipeline, Ends ends) {
         var form = new ShortForm(pipeline, ends, Map.of());
         pipeline.shortForm().sources().forEach(form::addSource);
-        form.drafts.forEach(draft -> draft.end().adapt(draft, new Peers(List.of(), Set.of(), Set.of())));
+        form.sources.forEach(source -> source.adapt(form.withoutReaders()));
         List<QuerySource> sources = new ArrayList<>();
-        form.sources.forEach(part -> sources.add(QuerySource.of(part.draft(), ends)));
+        form.sources.forEach(part -> sources.add(QuerySource.of(part, ends)));
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
                 sources.add(QuerySource.ofConnector(pipeline.places().place("connectors", name), config, ends));
@@ -108,7 +98,7 @@ public final class ShortForm {
 
     /** Returns the topics of a source with this config; none if they are not known before it runs. */
     public static List<Topics> topicsOf(Map<String, String> source, Ends ends) {
-        return Writer.topicsOf(ends.source(source), source);
+        return PlannedTopics.certain(ends.source(source), source);
     }
 
     private Pipeline withRetention() {
@@ -151,124 +141,118 @@ public final class ShortForm {
         });
         List<Subscription> others = List.copyOf(readers);
 
-        for (Sink sink : pipeline.shortForm().sinks()) {
+        for (Endpoint sink : pipeline.shortForm().sinks()) {
             Subscription subscription = wiring.of(sink);
             readers.add(subscription);
             addSink(sink, subscription, finite);
         }
-        adapt(written -> wiring.mayBeRead(written, others));
-        sources.forEach(source -> wiring.requireRead(source.writer(), readers));
-        sources.forEach(source -> retention.addTo(source.draft(), source.writer(), source.type()));
-        sources.forEach(
-                source -> division.divideSource(source.source(), source.type(), source.draft(), source.writer()));
-        sinks.forEach(sink -> division.divideSink(sink.draft(), sink.subscription()));
+        sinks.forEach(sink -> sink.end().adapt(sink, withoutReaders()));
+        for (SourceDraft source : sources) {
+            source.adapt(peersOf(source, source.topics().stream().anyMatch(own -> wiring.mayBeRead(own, others))));
+            wiring.requireRead(source, readers);
+            retention.addTo(source);
+            division.divideSource(source);
+        }
+        sinks.forEach(division::divideSink);
         drafts.forEach(converters::addTo);
         return assemble(finite, jobs());
     }
 
-    /** Tells each end what those on the other side of its topics can do. */
-    private void adapt(Predicate<Topics> hasOtherReaders) {
-        List<Draft> writers = sources.stream().map(SourcePart::draft).toList();
-        List<Draft> readers = sinks.stream().map(SinkPart::draft).toList();
-        readers.forEach(sink -> sink.end().adapt(sink, PeerTraits.writers(sink, writers)));
-        for (SourcePart source : sources) {
-            List<Topics> written = source.writer().known();
-            Peers peers =
-                    PeerTraits.readers(source.draft(), readers, written.stream().anyMatch(hasOtherReaders));
-            if (retention.takeRepeats(source.writer())) { // Jobs that read tables do so too.
-                peers.all().add(Trait.TAKES_REPEATS);
-            }
-            Stream.concat(readers.stream().map(Draft::config), pipeline.connectors().values().stream())
-                    .filter(sink ->
-                            Part.isSink(sink) && written.stream().anyMatch(Subscription.in(sink, written)::reads))
-                    .forEach(sink -> peers.any().addAll(ends.sink(sink).traits(sink)));
-            source.type().adapt(source.draft(), peers);
-        }
+    /** Returns the parts around a source. */
+    private Peers peersOf(SourceDraft source, boolean isShared) {
+        List<Topics> written = source.topics();
+        List<EndDraft> readers = new ArrayList<>(sinks);
+        readers.removeIf(sink -> written.stream().noneMatch(sink::uses));
+        Set<Trait> traits = Stream.concat(sinks.stream().map(Draft::config), pipeline.connectors().values().stream())
+                .filter(sink -> Part.isSink(sink) && written.stream().anyMatch(Subscription.in(sink, written)::reads))
+                .flatMap(sink -> ends.sink(sink).traits(sink).stream())
+                .collect(Collectors.toSet());
+        return new Peers(List.copyOf(drafts), readers, isShared, traits, retention.takeRepeats(source));
     }
 
-    private void addSource(Source source) {
-        SourceEnd type = new EndChoice<>(ends, SourceEnd.class, source.endpoint())
+    private Peers withoutReaders() {
+        return new Peers(List.copyOf(drafts), List.of(), false, Set.of(), false);
+    }
+
+    private void addSource(Endpoint entry) {
+        SourceEnd end = new EndChoice<>(ends, SourceEnd.class, entry)
                 .find(name -> ends.source(Map.of(ConnectorDefinition.CONNECTOR_CLASS, name)));
-        var draft = new Draft(source.endpoint(), type, pipeline);
-        drafts.add(draft);
-        if (source.mirror()) {
-            draft.hide("follow"); // Its connector reads once for each comparison.
+        var source = new SourceDraft(entry, end, pipeline);
+        source.configure();
+        if (!source.isMirror()) { // It would delete the last version of a row that is set aside.
+            badRecords.addTo(source);
         }
-        Expressions.translate(source, type, draft);
-        if (!source.mirror()) { // It would delete the last version of a row that is set aside.
-            badRecords.addTo(draft, type);
+        for (Topics topic : source.topics()) {
+            boolean isInternal = Topic.isInternal(topic.start());
+            if (topic.isOne()
+                    && (isInternal || pipeline.errors().deadLetterTopics().contains(topic.start()))) {
+                String owner = isInternal ? "the brokers" : "errors.dead.letter.topics";
+                throw source.error("topic", "the topic {} belongs to {}: choose another name", topic, owner);
+            }
         }
-        Writer writer = Writer.ofSource(source.endpoint().place(), type, draft.config());
-        draft.setTopics(writer.known(), false);
-        collisions.checkSource(writer);
-        mirrors.addSource(source, draft, writer);
-        jobOutputs.addSource(writer, source.mirror() ? RecordKeys.PRIMARY : type.recordKeys(draft.config()));
-        division.noteSource(source, type, draft, writer);
-        sources.add(new SourcePart(source, type, draft, writer));
+        mirrors.addSource(source);
+        jobOutputs.addSource(source);
+        division.noteSource(source);
+        sources.add(source);
+        drafts.add(source);
     }
 
-    private void addSink(Sink sink, Subscription subscription, boolean finite) {
-        SinkEnd type = new EndChoice<>(ends, SinkEnd.class, sink.endpoint()).find(Ends::foreignSink);
-        var draft = new Draft(sink.endpoint(), type, pipeline);
-        drafts.add(draft);
-        List<Topics> input = subscription.topics();
-        draft.setTopics(input, finite);
-        if (sink.table() != null && (input.size() != 1 || !input.get(0).isOne())) {
-            throw sink.endpoint()
-                    .at("table")
-                    .error("names one target, but the sink reads " + input + ": name one topic in from:");
+    private void addSink(Endpoint entry, Subscription subscription, boolean finite) {
+        SinkEnd end = new EndChoice<>(ends, SinkEnd.class, entry).find(Ends::foreignSink);
+        var sink = new SinkDraft(entry, end, pipeline, subscription, finite);
+        List<Topics> input = sink.topics();
+        if (sink.value("table") != null && (input.size() != 1 || !input.get(0).isOne())) {
+            throw sink.error("table", "names one target, but the sink reads {}: name one topic in from:", input);
         }
-        if (!Part.isSink(sink.endpoint().config())) {
-            subscription.addTo(draft);
+        if (!Part.isSink(entry.config())) {
+            subscription.addTo(sink);
         }
-        type.configure(draft);
-        collisions.checkSink(sink.endpoint().place(), type.files(draft));
-        Expressions.addTo(draft);
-        jobOutputs.addTo(draft, sink.events(), type, subscription).forEach(retention::addReadAgain);
-        boolean keepsLastRows = mirrors.addSink(draft, type, subscription);
-        if (!draft.has(Trait.TAKES_REPEATS)) {
-            retention.addAppending(topic -> subscription.reads(topic) && !(keepsLastRows && mirrors.write(topic)));
+        end.configure(sink);
+        for (SinkDraft other : sinks) {
+            if (!Collections.disjoint(end.files(sink), other.end().files(other))) {
+                throw entry.at("path").error(other.place() + " writes the same file: choose another path");
+            }
         }
-        if (draft.has(Trait.ONE_FILE)) {
-            requireOnePartition(input.get(0).start(), sink);
-        } else if (type.takes("table") && sink.table() == null) {
-            Targets.addTo(draft, input);
+        Expressions.addTo(sink);
+        jobOutputs.addTo(sink).forEach(retention::addReadAgain);
+        boolean keepsLastRows = mirrors.addSink(sink);
+        if (sink.mode() != WriteMode.UPSERT) {
+            retention.addAppending(topic -> sink.reads(topic) && !(keepsLastRows && mirrors.write(topic)));
         }
-        draft.set("consumer.override.isolation.level", "read_committed");
-        badRecords.addTo(draft, subscription);
-        converters.add(sink.endpoint().place(), input);
-        sources.forEach(source -> connect(source, draft));
-        division.noteSink(draft);
-        sinks.add(new SinkPart(draft, subscription));
+        if (sink.writesOneFile()) {
+            input.forEach(topic -> requireOnePartition(topic.start(), entry));
+        } else if (end.takes("table") && sink.value("table") == null) {
+            Targets.addTo(sink);
+        }
+        sink.set("consumer.override.isolation.level", "read_committed");
+        badRecords.addTo(sink);
+        converters.add(sink.place(), input);
+        sources.forEach(source -> connect(source, sink));
+        division.noteSink(sink);
+        sinks.add(sink);
+        drafts.add(sink);
     }
 
     /** Refuses a sink that writes to a source's input, and makes the source check the columns that the sink reads. */
-    private void connect(SourcePart source, Draft sink) {
-        ends.source(source.draft().config()).meet(source.draft(), sink).ifPresent(remedy -> {
+    private void connect(SourceDraft source, SinkDraft sink) {
+        ends.source(source.config()).meet(source, sink).ifPresent(remedy -> {
             throw sink.error(
                     "path",
                     "the sink would write to the input of {}: {}",
-                    source.writer().place().key(),
+                    source.place().key(),
                     remedy);
         });
-        List<Topics> written = source.writer().known();
-        Endpoint origin = source.source().endpoint();
-        if (!written.isEmpty()
-                && sink.topics().containsAll(written)
-                && !origin.config().containsKey("transforms")) {
-            Expressions.columns(sink.endpoint()).forEach((column, place) -> {
-                if (!origin.select().containsKey(column)) {
-                    source.draft().requireColumn(column, place);
-                }
-            });
+        if (!source.topics().isEmpty()
+                && sink.topics().containsAll(source.topics())
+                && !source.isGiven(ConnectorDefinition.TRANSFORMS)) {
+            Expressions.columns(sink.endpoint()).forEach(source::requireUnlessSelected);
         }
     }
 
-    private void requireOnePartition(String name, Sink sink) {
+    private void requireOnePartition(String name, Endpoint sink) {
         Pipeline.Topic topic = topics.get(name);
         if (topic != null && Objects.requireNonNullElse(topic.partitions(), 1) > 1) {
-            throw sink.endpoint()
-                    .at("path")
+            throw sink.at("path")
                     .error("one file can't hold the " + topic.partitions() + " partitions of " + name
                             + ": name a folder");
         }
@@ -280,10 +264,11 @@ public final class ShortForm {
     /** Returns all writers, and declares the known topics of sources and jobs, so that an empty input has its topic. */
     private List<Writer> writers(boolean finite) {
         List<Writer> writers = new ArrayList<>();
-        for (SourcePart source : sources) {
-            writers.add(source.writer());
-            declare(source.writer(), source.type().topicConfig());
-            retention.addSource(source.writer(), source.type(), source.draft().config());
+        for (SourceDraft source : sources) {
+            Writer writer = Writer.ofSource(source.place(), source.topics());
+            writers.add(writer);
+            declare(writer, source.topicConfig());
+            retention.addSource(writer, source.end(), source.config());
         }
         for (String job : pipeline.jobs().keySet()) {
             Writer writer = Writer.ofJob(pipeline.places().place("jobs", job), jobTopics.get(job));
@@ -297,7 +282,7 @@ public final class ShortForm {
         pipeline.connectors().forEach((name, config) -> {
             if (!Part.isSink(config)) {
                 SourceEnd type = ends.source(config);
-                Writer writer = Writer.ofSource(pipeline.places().place("connectors", name), type, config);
+                Writer writer = Writer.ofSource(pipeline.places().place("connectors", name), topicsOf(config, ends));
                 writers.add(writer);
                 retention.addSource(writer, type, config);
             }
@@ -315,7 +300,7 @@ public final class ShortForm {
         if (pipeline.places().has("finite") || sources.isEmpty()) {
             return pipeline.finite();
         }
-        return sources.stream().noneMatch(SourcePart::follows)
+        return sources.stream().allMatch(SourceDraft::inputEnds)
                 && pipeline.connectors().values().stream()
                         .allMatch(config -> Part.isSink(config)
                                 || ends.source(config).traits(config).contains(Trait.FINITE));
@@ -341,13 +326,13 @@ public final class ShortForm {
     }
 
     private Pipeline assemble(boolean finite, Map<String, Pipeline.Job> jobs) {
-        List<Pipeline.View> show = Views.resolve(pipeline.show(), drafts);
+        List<Pipeline.View> show = pipeline.show().stream().map(this::complete).toList();
         Map<String, Map<String, String>> connectors = new LinkedHashMap<>();
         Map<List<String>, List<String>> origins = new HashMap<>();
-        for (Draft draft : drafts) {
+        for (Draft<?> draft : drafts) {
             String name = draft.connectorName();
             connectors.put(name, draft.config());
-            origins.put(List.of("connectors", name), draft.endpoint().place().path());
+            origins.put(List.of("connectors", name), draft.place().path());
             draft.origins()
                     .forEach((setting, place) -> origins.put(List.of("connectors", name, setting), place.path()));
         }
@@ -373,5 +358,14 @@ public final class ShortForm {
                 pipeline.hook(),
                 division.result(),
                 jobOutputs.warnings());
+    }
+
+    /** Lets a query name a sink's database as the sink does. */
+    private Pipeline.View complete(Pipeline.View view) {
+        return drafts.stream()
+                .filter(draft -> view.url().equals(draft.endpoint().url()))
+                .reduce((earlier, later) -> later) // Sinks come after sources.
+                .map(draft -> draft.complete(view))
+                .orElse(view);
     }
 }

@@ -58,7 +58,7 @@ record Subscription(List<Topics> topics, List<String> excluded) {
                         || (read.overlaps(written) && (read.isOne() || !excluded.contains(written.regex()))));
     }
 
-    void addTo(Draft draft) {
+    void addTo(SinkDraft draft) {
         Place from = draft.endpoint().at("from");
         if (topics.stream().allMatch(Topics::isOne)) {
             topics.forEach(topic -> draft.add(ConnectorDefinition.TOPICS, topic.start(), from));

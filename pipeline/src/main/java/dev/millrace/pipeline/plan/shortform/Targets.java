@@ -19,7 +19,8 @@ final class Targets {
     private Targets() {}
 
     /** @throws PipelineException when two topics would have one target */
-    static void addTo(Draft draft, List<Topics> topics) {
+    static void addTo(SinkDraft draft) {
+        List<Topics> topics = draft.topics();
         Place from = draft.endpoint().at("from");
         clash(topics).ifPresent(message -> {
             throw from.error(message);

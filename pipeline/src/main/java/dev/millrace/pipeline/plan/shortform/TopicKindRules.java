@@ -5,8 +5,9 @@ import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.JobTopics;
+import dev.millrace.pipeline.graph.PlannedTopics;
 import dev.millrace.rows.connect.Mirror;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.KeyKind;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.streams.plan.OutputKeys;
@@ -64,7 +65,7 @@ final class TopicKindRules {
     }
 
     void addSource(Writer writer, SourceEnd type, Map<String, String> config) {
-        RecordKeys keys = Mirror.isEnabled(config) ? RecordKeys.NAMED : type.recordKeys(config);
+        KeyKind keys = Mirror.isEnabled(config) ? KeyKind.NAMED : PlannedTopics.keys(type, config);
         writer.known().forEach(topics -> written.add(new Written(topics, () -> ofSource(topics, keys))));
         if (Mirror.isEnabled(config) && config.containsKey(type.urlSetting())) {
             mirrored.addAll(writer.known());
@@ -90,10 +91,10 @@ final class TopicKindRules {
         written.add(new Written(Topics.one(topic), () -> TopicKind.ARCHIVE));
     }
 
-    private TopicKind ofSource(Topics topics, RecordKeys keys) {
+    private TopicKind ofSource(Topics topics, KeyKind keys) {
         return switch (keys) {
-            case NONE -> ofEvents(topics, TopicKind.EVENTS);
-            case PRIMARY -> isShared(topics) ? unlessEachCounts(topics, TopicKind.ROWS) : TopicKind.ROWS;
+            case EVENTS, NONE -> ofEvents(topics, TopicKind.EVENTS);
+            case UNIQUE, PRIMARY -> isShared(topics) ? unlessEachCounts(topics, TopicKind.ROWS) : TopicKind.ROWS;
             case NAMED -> unlessEachCounts(topics, TopicKind.TABLE);
             case OPTIONAL -> unlessEachCounts(topics, TopicKind.ROWS);
         };
@@ -156,13 +157,15 @@ final class TopicKindRules {
     }
 
     /** Returns whether all readers of a source keep one row for each key. */
-    boolean takeRepeats(Writer source) {
-        return source.topics() != null && source.known().stream().noneMatch(this::countsEachRecord);
+    boolean takeRepeats(SourceDraft source) {
+        return !source.topics().isEmpty()
+                && !PlannedTopics.changesKeys(source.config())
+                && source.topics().stream().noneMatch(this::countsEachRecord);
     }
 
     /** Has a source create those of its topics that the pipeline can't declare: a cluster may create none by itself. */
-    void addTo(Draft source, Writer writer, SourceEnd type) {
-        if (writer.topics() != null && writer.known().stream().allMatch(Topics::isOne)) {
+    void addTo(SourceDraft source) {
+        if (source.possibleTopics().stream().allMatch(Topics::isOne)) {
             return;
         }
         source.set(PARTITIONS, "-1");
@@ -170,10 +173,10 @@ final class TopicKindRules {
         if (Mirror.isEnabled(source.config())) {
             source.set(CREATION + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);
         }
-        type.topicConfig().forEach((name, value) -> source.set(CREATION + name, value));
+        source.topicConfig().forEach((name, value) -> source.set(CREATION + name, value));
         if (TopicKind.isOpenIn(ConnectorDefinition.withPrefix(CREATION, source.config()))) {
-            kindOf(writer.known()::contains)
-                    .orElseGet(() -> ofSource(Topics.ANY, type.recordKeys(source.config())))
+            kindOf(source.topics()::contains)
+                    .orElseGet(() -> ofSource(Topics.ANY, source.keys()))
                     .config()
                     .forEach((name, value) -> source.set(CREATION + name, value));
         }

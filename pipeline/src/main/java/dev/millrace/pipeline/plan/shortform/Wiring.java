@@ -1,9 +1,9 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.pipeline.Hints;
+import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
-import dev.millrace.pipeline.declaration.Sink;
 import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.rows.contract.end.Topics;
@@ -52,19 +52,20 @@ final class Wiring {
         return Subscription.of(names, job.inputPatterns(), written);
     }
 
-    Subscription of(Sink sink) {
-        Place from = sink.endpoint().at("from");
-        if (Part.isSink(sink.endpoint().config())) {
-            if (!sink.from().isEmpty()) {
+    Subscription of(Endpoint sink) {
+        List<String> names = sink.names("from");
+        Place from = sink.at("from");
+        if (Part.isSink(sink.config())) {
+            if (!names.isEmpty()) {
                 throw from.error("config names the topics too: remove one of them");
             }
-            return Subscription.in(sink.endpoint().config(), written);
+            return Subscription.in(sink.config(), written);
         }
-        if (sink.from().isEmpty()) {
+        if (names.isEmpty()) {
             return unread(from);
         }
-        List<Topics> topics = IntStream.range(0, sink.from().size())
-                .mapToObj(i -> resolve(sink.from().get(i), from.child(Integer.toString(i))))
+        List<Topics> topics = IntStream.range(0, names.size())
+                .mapToObj(i -> resolve(names.get(i), from.child(Integer.toString(i))))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -171,9 +172,9 @@ final class Wiring {
     }
 
     /** Refuses a source that is meant for a sink or job, and that none reads. */
-    void requireRead(Writer source, List<Subscription> readers) {
-        boolean isRead = source.known().stream().anyMatch(topics -> mayBeRead(topics, readers));
-        if (source.topics() != null && !readers.isEmpty() && !isRead) {
+    void requireRead(SourceDraft source, List<Subscription> readers) {
+        boolean isRead = source.topics().stream().anyMatch(topics -> mayBeRead(topics, readers));
+        if (!source.topics().isEmpty() && !readers.isEmpty() && !isRead) {
             throw source.place()
                     .error("no sink or job reads it: add it to a sink's from:, or declare its topic under topics: for"
                             + " other readers");
@@ -197,7 +198,7 @@ final class Wiring {
 
     private List<String> sourceNames() {
         return pipeline.shortForm().sources().stream()
-                .map(source -> source.endpoint().name())
+                .map(source -> source.name())
                 .toList();
     }
 

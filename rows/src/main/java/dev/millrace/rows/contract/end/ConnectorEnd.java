@@ -32,7 +32,10 @@ public abstract class ConnectorEnd {
         return connectorClass;
     }
 
-    /** Maps settings to the keys that stand for them in a pipeline file. An end may add keys that no other end has. */
+    /**
+     * Maps settings to the keys that stand for them in a pipeline file, including keys that no other end has. The pipeline itself sets
+     * the setting for {@code every}, in milliseconds. A source that can be mirrored maps {@code Mirror.ENABLE} to {@code mirror}.
+     */
     public final Map<String, String> keys() {
         return keys;
     }
@@ -43,12 +46,24 @@ public abstract class ConnectorEnd {
                 || (key.equals("url") && !type.urlPrefixes().isEmpty());
     }
 
+    /** Returns the settings for some keys. */
+    public final Stream<String> settingsOf(String... wanted) {
+        return keys.keySet().stream().filter(setting -> List.of(wanted).contains(keys.get(setting)));
+    }
+
     /** Returns the setting for the key {@code url}, or {@code connection.url} if the end declares none. */
     public final String urlSetting() {
-        return keys.keySet().stream()
-                .filter(setting -> "url".equals(keys.get(setting)))
-                .findAny()
-                .orElse("connection.url");
+        return settingsOf("url").findAny().orElse("connection.url");
+    }
+
+    /** Returns whether one file or URL holds several tables, as a workbook does. */
+    public final boolean hasTables() {
+        return settingsOf("tables", "table").findAny().isPresent();
+    }
+
+    /** Returns the connector's settings with a role; none if it lacks that ability. */
+    public List<String> settings(SettingRole role) {
+        return List.of();
     }
 
     /** Returns whether this end's facts hold for the connector with a config. */
@@ -61,10 +76,10 @@ public abstract class ConnectorEnd {
         return Set.of();
     }
 
-    /** Translates the keys of an entry into settings, and declares its traits. A change of the result restarts deployed pipelines. */
+    /** Translates the keys of an entry into settings. A change of the result restarts deployed pipelines. */
     public abstract void configure(EndDraft draft);
 
-    /** Adds the settings that depend on the other side of the entry's topics. All sinks adapt before the first source. */
+    /** Adds the settings that depend on other parts, after all entries are configured. */
     public void adapt(EndDraft draft, Peers peers) {}
 
     /** Returns whether an entry runs this end's connector. Its config may name another class. */

@@ -21,6 +21,9 @@ public interface EndDraft {
     /** Returns the items of a key that takes a list. */
     List<String> values(String key);
 
+    /** Returns the entries of a key that takes a map, such as <code>headers: {Accept: text/plain}</code>. */
+    Map<String, String> entries(String key);
+
     /** Returns whether a key is true. */
     boolean flag(String key);
 
@@ -36,7 +39,12 @@ public interface EndDraft {
     /** Returns the topics that a sink reads, or that a configured source is known to write. */
     List<Topics> topics();
 
-    /** Returns whether the input of a sink ends. */
+    /** Returns whether the entry writes or reads one of some topics. */
+    default boolean uses(Topics others) {
+        return topics().stream().anyMatch(others::overlaps);
+    }
+
+    /** Returns whether the input of a sink, or of a configured source, ends. */
     boolean inputEnds();
 
     /** Returns whether the end's own connector runs, with no transformation that could change a column. */
@@ -72,7 +80,7 @@ public interface EndDraft {
     /** Returns all settings so far. */
     Map<String, String> config();
 
-    void declare(Trait trait, boolean holds);
-
-    boolean has(Trait trait);
+    default boolean has(Trait trait) {
+        return end().traits(config()).contains(trait);
+    }
 }

@@ -30,7 +30,8 @@ public class EndType {
     private final Set<String> suffixes;
 
     /**
-     * @param urlPrefixes in lower case, such as {@code ftp://}. The suffix of a URL decides among types with the same prefix
+     * @param urlPrefixes in lower case, such as {@code ftp://}. The suffix of a URL decides among types with the same prefix.
+     *     A type that only {@code type:} may choose lists none, and has a setting for the key {@code url}
      * @param suffixes in lower case and without the dot. The type with the empty suffix is the default for folders
      */
     public EndType(String name, List<String> urlPrefixes, Set<String> suffixes) {

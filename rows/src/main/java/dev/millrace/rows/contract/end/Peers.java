@@ -2,12 +2,22 @@ package dev.millrace.rows.contract.end;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * The parts on the other side of an entry's topics: the readers of a source, or the writers of a sink.
+ * The other parts of an entry's pipeline. A sink has no readers.
  *
- * @param drafts those that are sources or sinks of the short form
- * @param all the declared traits that each has, including jobs and other programs
- * @param any the traits that at least one has declared. For readers, it also has the results of {@link ConnectorEnd#traits}
+ * @param entries all sources and sinks of the short form, including this one
+ * @param readers the sinks among them that read this source
+ * @param isShared whether a job, a plain connector or another program may read it too
+ * @param traits those of any sink that reads it, including plain connectors
+ * @param takeRepeats whether all readers keep one row for each of its primary keys, so that it may send a row twice
  */
-public record Peers(List<EndDraft> drafts, Set<Trait> all, Set<Trait> any) {}
+public record Peers(
+        List<EndDraft> entries, List<EndDraft> readers, boolean isShared, Set<Trait> traits, boolean takeRepeats) {
+
+    /** Returns whether the source has readers, and all are sinks that pass a test. */
+    public boolean allReaders(Predicate<EndDraft> test) {
+        return !isShared && !readers.isEmpty() && readers.stream().allMatch(test);
+    }
+}

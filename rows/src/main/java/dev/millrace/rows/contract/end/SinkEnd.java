@@ -10,6 +10,11 @@ public abstract class SinkEnd extends ConnectorEnd {
         super(type, connectorClass, keys);
     }
 
+    /** Returns how a configured entry writes. Mirrors and views need {@link WriteMode#UPSERT}, or else {@link #keepLastRows}. */
+    public WriteMode mode(EndDraft draft) {
+        return WriteMode.APPEND;
+    }
+
     /** Returns the files that no other sink may write. A pattern stands for those of a family of topics. */
     public List<String> files(EndDraft draft) {
         return List.of();

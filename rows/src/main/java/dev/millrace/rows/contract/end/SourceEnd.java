@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Declares a source. Unless it has a setting for the key {@code key}, the pipeline makes the keys of its records from their fields. */
 public abstract class SourceEnd extends ConnectorEnd {
 
-    /** Lists the columns without which the validation refuses an input. */
-    public static final String REQUIRED_COLUMNS = "required.columns";
+    /** The field of an offset that has its file, on a disk or in a bucket. */
+    public static final String FILE = "path";
+
+    /** If an end sets this, the topics that the pipeline creates for it take records of that size. */
+    public static final String REQUEST_BYTES_MAX = "producer.override.max.request.size";
 
     protected static final String EXACTLY_ONCE = "exactly.once.support";
 
@@ -40,21 +43,9 @@ public abstract class SourceEnd extends ConnectorEnd {
     /** Returns the topics that a connector writes, before its transformations; none if its config does not tell. */
     public abstract List<Topics> topics(Map<String, String> config);
 
-    /** Returns the settings of the topics that a pipeline creates for this source. */
-    public Map<String, String> topicConfig() {
-        return Map.of();
-    }
-
-    public RecordKeys recordKeys(Map<String, String> config) {
-        return RecordKeys.NONE;
-    }
-
-    /**
-     * Returns the setting {@code malformed.NOUN} if the input can have text that makes no record. It takes {@code skip} and
-     * {@code dead-letter}. The latter sends such text to the topic in {@code malformed.NOUN.topic}, with a header {@code NAME.reason}.
-     */
-    public Optional<String> malformedSetting() {
-        return Optional.empty();
+    /** Returns the meaning of the connector's keys, before its transformations. */
+    public KeyKind keyKind(Map<String, String> config) {
+        return settingsOf("key").allMatch(setting -> items(config, setting).isEmpty()) ? KeyKind.NONE : KeyKind.NAMED;
     }
 
     /** Prepares a source for a sink of its pipeline, which need not read it. Returns the remedy if the sink would write to its input. */
@@ -70,30 +61,12 @@ public abstract class SourceEnd extends ConnectorEnd {
     /** Changes the copy of a config for another use. */
     public void prepare(Use use, Map<String, String> config) {}
 
-    /** Returns whether a column's type follows from the input of the moment, and from no setting. */
-    public boolean guessesType(Map<String, String> config, String column) {
-        return false;
-    }
-
     /** Returns the cause and the remedy if a config keeps a source of {@link Trait#STORED} rows from reading all again. */
     public Optional<String> obstacleToReload(Map<String, String> config) {
         return Optional.empty();
     }
 
-    /**
-     * Returns the settings that select the rows, besides the URL, its user, a query, and those for {@code path} and {@code tables}. A target
-     * stores a checksum of them all. Other settings, such as the pause between polls, may differ between a run and its deployment.
-     */
-    public List<String> selection() {
-        return List.of();
-    }
-
-    /** Returns the file on a disk or in a bucket that an offset lies in. */
-    public Optional<String> fileOf(Map<String, ? extends @Nullable Object> offset) {
-        return Optional.empty();
-    }
-
-    /** Returns the table behind a source partition, if the source has several. */
+    /** Returns the table behind a source partition, if the source has several. {@code reload --table} needs it. */
     public Optional<Origin> originOf(Map<String, String> config, Map<String, ? extends @Nullable Object> partition) {
         return Optional.empty();
     }

@@ -43,6 +43,11 @@ public interface SqlAccess {
         return "42S02".equals(error.getSQLState());
     }
 
+    /** Returns the cause of a query's failure, with a remedy if one is known. */
+    default String explain(String url, SQLException error) {
+        return String.valueOf(error.getMessage());
+    }
+
     /** Returns whether a sink keeps its own state in a table. */
     default boolean isInternal(String table) {
         return false;

@@ -3,7 +3,6 @@ package dev.millrace.cli.run;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.pipeline.expiry.Trimming;
-import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.Trait;
@@ -66,8 +65,7 @@ public final class CopyTrimming implements RunStep {
     /** A source that waits in the middle of a table keeps its lock on the database's file, and so its sink from writing. */
     static boolean isWithinOneFile(Collection<Map<String, String>> parts, Ends ends) {
         List<String> files = parts.stream()
-                .flatMap(part -> Stream.ofNullable(
-                        part.get((Part.isSink(part) ? ends.sink(part) : ends.source(part)).urlSetting())))
+                .flatMap(part -> Stream.ofNullable(part.get(ends.of(part).urlSetting())))
                 .flatMap(url -> ends.embedded(url, Path.of("")).stream())
                 .map(EndType.Embedded::name)
                 .toList();

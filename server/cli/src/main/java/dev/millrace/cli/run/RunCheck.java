@@ -9,9 +9,9 @@ import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
-import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.server.logging.QuietPlugins;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -40,7 +40,7 @@ final class RunCheck {
                 && problem.setting().isEmpty()
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
-        try (var silent = new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
+        try (var silent = new QuietPlugins()) {
             List<Diagnostic> problems = new ConnectorCheck(
                             worker, plugins, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf)
                     .beforeRun(configs);

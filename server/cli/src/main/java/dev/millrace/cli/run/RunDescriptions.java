@@ -9,7 +9,6 @@ import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.graph.Account;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
-import dev.millrace.pipeline.job.SilentLoggers;
 import dev.millrace.pipeline.sql.DescribedTopic;
 import dev.millrace.pipeline.sql.Descriptions;
 import dev.millrace.pipeline.sql.StoredQuery;
@@ -19,6 +18,7 @@ import dev.millrace.rows.connect.StoredOffsets;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.server.UserError;
 import dev.millrace.server.assembly.MillraceServer;
+import dev.millrace.server.logging.QuietPlugins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ public final class RunDescriptions implements Descriptions {
         WorkerConfig worker = worker(request.config());
         List<DescribedTopic> topics;
         // The tasks warn of the same facts, and the run shows those.
-        try (var silent = tasksRun ? new SilentLoggers() : new SilentLoggers("dev.millrace.connector", "org.mariadb")) {
+        try (var silent = tasksRun ? null : new QuietPlugins()) {
             topics = WorkerDescriptions.ask(worker, LocalPlugins.of(worker), request, this::offsetsOf);
             topics = topics.isEmpty() ? lastAnswer(request) : topics;
         } catch (KafkaException e) {

@@ -1,6 +1,7 @@
 package dev.millrace.cli.starter;
 
 import dev.millrace.connect.plugin.Ends;
+import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.server.UserError;
 import java.io.IOException;
@@ -47,12 +48,14 @@ public record Location(
 
     /** Returns whether this is a file, which holds one table. */
     public boolean isOneFile() {
-        return formats().anyMatch(type -> type.isFile(value));
+        return isFiles() && formats().anyMatch(type -> type.isFile(value));
     }
 
-    /** Returns whether this is a file, a glob or a folder, on a disk or in a bucket. */
+    /** Returns whether this is a file, a glob or a folder, on a disk or in a bucket. A file with several tables counts as a database. */
     public boolean isFiles() {
-        return formats().findAny().isPresent();
+        boolean hasTables = ends.all(ConnectorEnd.class)
+                .anyMatch(end -> end.hasTables() && end.type().isFile(value));
+        return !hasTables && formats().findAny().isPresent();
     }
 
     /** Returns the types of files that this location may have, the default first. */

@@ -3,6 +3,9 @@ package dev.millrace.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.cli.main.Millrace;
+import dev.millrace.cli.plugin.LocalPlugins;
+import dev.millrace.cli.starter.Location;
+import dev.millrace.connect.plugin.Ends;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +61,21 @@ class PluginEndTest {
         for (Object data : List.of(Files.createFile(folder.resolve("a.xlsx")), "sheets://a")) {
             assertThat(run(0, "preview", data, "json")).contains('"' + data.toString() + '"');
         }
+    }
+
+    @Test
+    void its_keys_may_be_maps_and_pauses() throws IOException {
+        assertThat(explain(0, "path: a.xlsx, names: {A: id, B: sum}, follow: true, every: 2s"))
+                .contains("names: A=id,B=sum", "pause: 2000");
+        assertThat(explain(1, "path: a.xlsx, every: 2s")).contains("every: is the pause of a source that follows");
+    }
+
+    @Test
+    void its_files_have_several_tables_as_databases_do() {
+        Ends ends = LocalPlugins.ends(List.of(plugin.toString()));
+
+        assertThat(Location.of("a.xlsx", folder, ends).isOneFile()).isFalse();
+        assertThat(Location.of("a.csv", folder, ends).isOneFile()).isTrue();
     }
 
     private String explain(int status, String source) throws IOException {

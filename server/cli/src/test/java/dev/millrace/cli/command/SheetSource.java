@@ -25,7 +25,7 @@ public final class SheetSource extends SourceConnector {
             super(
                     new EndType("sheet", List.of("sheets://"), Set.of("xlsx")),
                     SheetSource.class.getName(),
-                    Map.of("book", "path", "cells", "range"));
+                    Map.of("book", "path", "cells", "range", "sheets", "tables", "pause", "every", "names", "names"));
         }
 
         @Override
@@ -33,12 +33,13 @@ public final class SheetSource extends SourceConnector {
             draft.set("book", draft.value("url"));
             draft.values("path").forEach(path -> draft.set("book", draft.resolve(draft.directory(), path)));
             draft.set("cells", draft.value("range"));
+            draft.entries("names").forEach((cell, name) -> draft.add("names", cell + "=" + name, "names", cell));
             draft.set("output", draft.topic());
         }
 
         @Override
         public void adapt(EndDraft draft, Peers readers) {
-            draft.set("real.dates", String.valueOf(readers.any().contains(Trait.REAL_DATES)));
+            draft.set("real.dates", String.valueOf(readers.traits().contains(Trait.REAL_DATES)));
         }
 
         @Override
@@ -88,7 +89,7 @@ public final class SheetSource extends SourceConnector {
     @Override
     public ConfigDef config() {
         var definition = new ConfigDef();
-        for (String name : List.of("book", "cells", "output", "real.dates")) {
+        for (String name : List.of("book", "cells", "sheets", "pause", "names", "output", "real.dates")) {
             definition.define(name, ConfigDef.Type.STRING, "", ConfigDef.Importance.LOW, "");
         }
         return definition;

@@ -1,6 +1,6 @@
 package dev.millrace.console.views;
 
-import static java.util.Objects.requireNonNull;
+import static dev.millrace.pipeline.declaration.Pipeline.View.URL;
 
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plugin.Ends;
@@ -17,7 +17,6 @@ import dev.millrace.rows.contract.end.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +30,6 @@ record ViewReader(ConnectWorker worker) {
 
     private static final int VALUE_LENGTH_MAX = 200;
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final String URL = "connection.url";
-    private static final String USER = "connection.user";
-    private static final String PASSWORD = "connection.password";
 
     /** Runs the query here. An embedded database of another worker stays closed, since opening it could take its lock from the sink. */
     ViewResult read(Pipeline.View stored) {
@@ -65,17 +61,7 @@ record ViewReader(ConnectWorker worker) {
 
     /** Resolves references to config providers. The worker then hides the secrets in errors and in its log. */
     private Pipeline.View resolved(Pipeline.View view) {
-        Map<String, String> login = new HashMap<>(Map.of(URL, view.url()));
-        Optional.ofNullable(view.user()).ifPresent(user -> login.put(USER, user));
-        Optional.ofNullable(view.password()).ifPresent(password -> login.put(PASSWORD, password));
-        Map<String, String> values = worker.worker().secrets().resolve(login);
-        return new Pipeline.View(
-                view.title(),
-                requireNonNull(values.get(URL)),
-                values.get(USER),
-                values.get(PASSWORD),
-                view.query(),
-                null);
+        return Pipeline.View.of(view.title(), worker.worker().secrets().resolve(view.login()), view.query());
     }
 
     private Optional<String> otherHolder(Pipeline.View view, List<ConnectorPlan> users) {

@@ -13,7 +13,7 @@ final class RoutineLines implements Filter {
 
     @Override
     public boolean isLoggable(LogRecord record) {
-        if (isRefusedWorker(record)) {
+        if (isRefusedWorker(record) || QuietPlugins.drops(record)) {
             return false;
         }
         return !Level.WARNING.equals(record.getLevel())

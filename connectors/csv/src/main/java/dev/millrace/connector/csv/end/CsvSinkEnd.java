@@ -13,13 +13,12 @@ public final class CsvSinkEnd extends FileSinkEnd {
     private static final Map<String, String> SEPARATORS = Map.of("tsv", "9", "tab", "9", "psv", "|");
 
     public CsvSinkEnd() {
-        super(CsvSourceEnd.TYPE, "dev.millrace.connector.csv.CsvSinkConnector");
+        super(CsvSourceEnd.TYPE, "dev.millrace.connector.csv.CsvSinkConnector", Trait.NESTED_AS_JSON);
     }
 
     @Override
     protected void configureFormat(EndDraft draft, String name, String key) {
         draft.set(CsvSinkSettings.SEPARATOR, SEPARATORS.get(EndType.suffixOf(name)), key);
         draft.set(CsvSinkSettings.KEEP_FORMULAS, "true");
-        draft.declare(Trait.NESTED_AS_JSON, runs(draft));
     }
 }

@@ -7,7 +7,7 @@ import dev.millrace.connector.storage.end.FileType;
 import dev.millrace.connector.storage.source.config.FileSettings;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
-import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.SettingRole;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,9 +26,10 @@ public final class CsvSourceEnd extends FileSourceEnd {
     }
 
     @Override
-    public void configure(EndDraft draft) {
-        super.configure(draft);
-        draft.declare(Trait.CHECKS_COLUMNS, true);
+    public List<String> settings(SettingRole role) {
+        return role == SettingRole.REQUIRED_COLUMNS
+                ? List.of(CsvSourceSettings.REQUIRED_COLUMNS)
+                : super.settings(role);
     }
 
     @Override

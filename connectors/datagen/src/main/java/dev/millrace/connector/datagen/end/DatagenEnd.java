@@ -3,6 +3,7 @@ package dev.millrace.connector.datagen.end;
 import dev.millrace.connector.datagen.source.DatagenSettings;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.end.KeyKind;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -37,5 +38,10 @@ public final class DatagenEnd extends SourceEnd {
     @Override
     public List<Topics> topics(Map<String, String> config) {
         return Topics.in(config, DatagenSettings.TOPIC);
+    }
+
+    @Override
+    public KeyKind keyKind(Map<String, String> config) {
+        return KeyKind.EVENTS;
     }
 }

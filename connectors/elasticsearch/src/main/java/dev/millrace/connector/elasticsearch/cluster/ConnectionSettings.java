@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 public final class ConnectionSettings {
 
     public static final String URL = "connection.url";
-    static final String USER = "connection.username";
+    public static final String USER = "connection.username";
     static final String PASSWORD = "connection.password";
     static final String API_KEY = "connection.api.key";
     static final String CONNECT_TIMEOUT_MS = "connection.timeout.ms";

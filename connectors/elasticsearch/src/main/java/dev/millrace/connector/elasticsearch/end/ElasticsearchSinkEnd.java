@@ -6,6 +6,7 @@ import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,10 +26,11 @@ public final class ElasticsearchSinkEnd extends SinkEnd {
         setUrl(draft);
         draft.set(SinkSettings.INDEX, draft.value("table"));
         draft.set(SinkSettings.NULL_VALUES, "delete");
-        draft.declare(Trait.UPSERTS, !draft.isGiven(SinkSettings.KEY_IGNORE));
-        draft.declare(Trait.TAKES_REPEATS, draft.has(Trait.UPSERTS));
-        draft.declare(Trait.OWN_KEYS, draft.isGiven(SinkSettings.KEY_IGNORE, TRANSFORMS));
-        draft.declare(Trait.TAKES_DEFINITIONS, draft.keepsColumns());
+    }
+
+    @Override
+    public WriteMode mode(EndDraft draft) {
+        return draft.isGiven(SinkSettings.KEY_IGNORE) ? WriteMode.CUSTOM : WriteMode.UPSERT;
     }
 
     /** Sets the address of a source or sink. */
@@ -52,6 +54,6 @@ public final class ElasticsearchSinkEnd extends SinkEnd {
 
     @Override
     public Set<Trait> traits(Map<String, String> config) {
-        return Set.of(Trait.REAL_DATES, Trait.DELETES_BY_KEY_ONLY);
+        return Set.of(Trait.REAL_DATES, Trait.DELETES_BY_KEY_ONLY, Trait.TAKES_DEFINITIONS);
     }
 }

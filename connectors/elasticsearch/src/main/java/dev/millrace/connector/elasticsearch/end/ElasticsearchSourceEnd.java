@@ -6,8 +6,8 @@ import dev.millrace.connector.elasticsearch.source.SourceSettings;
 import dev.millrace.connector.elasticsearch.source.reading.Origin;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.EndDraft;
-import dev.millrace.rows.contract.end.Peers;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.KeyKind;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -42,13 +42,14 @@ public final class ElasticsearchSourceEnd extends SourceEnd {
         draft.set(EXACTLY_ONCE, "required");
     }
 
-    /** Another key is made by a transformation, which fails on a definition, since that has no value. */
     @Override
-    public void adapt(EndDraft draft, Peers readers) {
-        boolean keepsKeys = recordKeys(draft.config()) == RecordKeys.PRIMARY;
-        if (keepsKeys && draft.keepsColumns() && readers.all().contains(Trait.TAKES_DEFINITIONS)) {
-            draft.set(SourceSettings.TABLE_DEFINITIONS, "true");
-        }
+    public List<String> settings(SettingRole role) {
+        return switch (role) {
+            case SELECTION -> List.of(ConnectionSettings.USER, SourceSettings.QUERY);
+            case POLL_INTERVAL -> List.of(SourceSettings.POLL_INTERVAL_MS);
+            case DEFINITIONS -> List.of(SourceSettings.TABLE_DEFINITIONS);
+            default -> List.of();
+        };
     }
 
     @Override
@@ -58,8 +59,8 @@ public final class ElasticsearchSourceEnd extends SourceEnd {
     }
 
     @Override
-    public RecordKeys recordKeys(Map<String, String> config) {
-        return RecordKeys.PRIMARY.after(config);
+    public KeyKind keyKind(Map<String, String> config) {
+        return KeyKind.PRIMARY;
     }
 
     @Override
@@ -101,7 +102,7 @@ public final class ElasticsearchSourceEnd extends SourceEnd {
     /** @param format the sink's name for an index; empty for that of the topic */
     private static boolean readsTarget(EndDraft source, Topics topics, String format) {
         if (!topics.isOne()) {
-            return format.isEmpty() && source.topics().stream().anyMatch(topics::overlaps);
+            return format.isEmpty() && source.uses(topics);
         }
         String index = format.isEmpty() ? topics.target() : format.replace("${topic}", topics.target());
         boolean selected = false;

@@ -11,13 +11,13 @@ public final class SourceSettings {
     public static final String INDEXES = "index.names";
     public static final String TOPIC_PREFIX = "topic.prefix";
     public static final String FIELD = "incrementing.field.name";
-    static final String QUERY = "query";
+    public static final String QUERY = "query";
     static final String DELAY_MS = "delay.interval.ms";
     public static final String FORMAT = "output.format.value";
     static final String ARRAYS = "field.as.array.include";
     public static final String TABLE_DEFINITIONS = "table.definition.header";
     static final String METADATA = "document.metadata";
-    static final String POLL_INTERVAL_MS = "poll.interval.ms";
+    public static final String POLL_INTERVAL_MS = "poll.interval.ms";
     static final String INDEX_POLL_INTERVAL_MS = "index.poll.interval.ms";
     static final String BATCH_ROWS = "batch.max.rows";
 

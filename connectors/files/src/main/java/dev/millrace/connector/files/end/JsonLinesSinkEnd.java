@@ -1,19 +1,12 @@
 package dev.millrace.connector.files.end;
 
 import dev.millrace.connector.storage.end.FileSinkEnd;
-import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.Trait;
 
 /** Files with a JSON object on each line. */
 public final class JsonLinesSinkEnd extends FileSinkEnd {
 
     public JsonLinesSinkEnd() {
-        super(JsonLinesSourceEnd.TYPE, "dev.millrace.connector.files.JsonLinesSinkConnector");
-    }
-
-    @Override
-    protected void configureFormat(EndDraft draft, String name, String key) {
-        draft.declare(Trait.NESTED_AS_JSON, runs(draft));
-        draft.declare(Trait.ALL_AS_JSON, runs(draft));
+        super(JsonLinesSourceEnd.TYPE, "dev.millrace.connector.files.JsonLinesSinkConnector", Trait.NESTED_AS_JSON);
     }
 }

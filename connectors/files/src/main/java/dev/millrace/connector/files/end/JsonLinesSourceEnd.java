@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Rows of JSON files. Objects stay as they are written, unless a reader needs their fields. */
 public final class JsonLinesSourceEnd extends FileSourceEnd {
@@ -36,17 +37,19 @@ public final class JsonLinesSourceEnd extends FileSourceEnd {
     }
 
     @Override
-    public void adapt(EndDraft draft, Peers readers) {
-        if (runs(draft) && !readers.any().contains(Trait.ALL_AS_JSON)) {
+    public void adapt(EndDraft draft, Peers peers) {
+        Predicate<EndDraft> storesJson = sink -> sink.end().runs(sink) && sink.has(Trait.NESTED_AS_JSON);
+        if (runs(draft)
+                && peers.readers().stream()
+                        .noneMatch(storesJson.and(sink -> TYPE.equals(sink.end().type())))) {
             draft.set(JsonSettings.MIXED_VALUES, "string");
         }
-        if (runs(draft) && readers.any().contains(Trait.NESTED_AS_JSON)) {
+        if (runs(draft) && peers.readers().stream().anyMatch(storesJson)) {
             Set<String> structs = new TreeSet<>(fieldsRead(draft));
-            readers.drafts().forEach(sink -> structs.addAll(fieldsRead(sink)));
-            boolean needsAll = structs.contains("*") || !readers.all().contains(Trait.NESTED_AS_JSON);
+            peers.readers().forEach(sink -> structs.addAll(fieldsRead(sink)));
+            boolean needsAll = structs.contains("*") || !peers.allReaders(storesJson);
             draft.set(JsonSettings.STRUCT_FIELDS, needsAll ? "*" : String.join(",", structs));
         }
-        super.adapt(draft, readers);
     }
 
     private static Set<String> fieldsRead(EndDraft draft) {

@@ -73,6 +73,11 @@ public interface Dialect {
         return url;
     }
 
+    /** Returns the cause of the failure of a user's query. */
+    default String explainQuery(SQLException error) {
+        return String.valueOf(error.getMessage());
+    }
+
     /** Returns the catalog, and the statements that define tables. */
     Engine engine();
 

@@ -2,12 +2,16 @@ package dev.millrace.connector.jdbc.end;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.sink.SinkSettings;
+import dev.millrace.rows.connect.verify.FormerRows;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.Peers;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.end.WriteMode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -46,9 +50,6 @@ public final class JdbcSinkEnd extends SinkEnd {
                     "consumer.override.partition.assignment.strategy",
                     "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
         }
-        draft.declare(Trait.NOTES_FORMER_ROWS, true);
-        draft.declare(Trait.NESTED_AS_JSON, runs(draft));
-        draft.declare(Trait.TAKES_DEFINITIONS, draft.keepsColumns());
     }
 
     private static void configureKeys(EndDraft draft) {
@@ -60,21 +61,44 @@ public final class JdbcSinkEnd extends SinkEnd {
         if (keys.equals("auto") || keys.equals("record_key")) {
             draft.set(SinkSettings.DELETE_ENABLED, "true");
         }
-        boolean byRecordKey = !draft.isGiven(SinkSettings.PK_MODE, SinkSettings.PK_FIELDS);
-        boolean upserts = draft.get(SinkSettings.INSERT_MODE).strip().equalsIgnoreCase("upsert");
-        draft.declare(Trait.UPSERTS, byRecordKey);
-        draft.declare(Trait.TAKES_REPEATS, byRecordKey && upserts);
-        draft.declare(Trait.OWN_KEYS, !byRecordKey || draft.isGiven(TRANSFORMS));
-        draft.declare(Trait.INFERS_KEY_COLUMNS, keys.equals("auto"));
     }
 
-    /** An expression needs each value in the type of its column. */
     @Override
-    public void adapt(EndDraft draft, Peers writers) {
-        if (JdbcUrls.mixesTypes(draft) && writers.all().contains(Trait.MIXED_TYPES)) {
-            draft.set(SinkSettings.MIXED_TYPES, "true");
-            draft.declare(Trait.MIXED_TYPES, draft.value("where") == null);
+    public WriteMode mode(EndDraft draft) {
+        if (draft.isGiven(SinkSettings.PK_MODE, SinkSettings.PK_FIELDS)) {
+            return WriteMode.CUSTOM;
         }
+        return draft.get(SinkSettings.INSERT_MODE).strip().equalsIgnoreCase("upsert")
+                ? WriteMode.UPSERT
+                : WriteMode.INSERT;
+    }
+
+    @Override
+    public void adapt(EndDraft draft, Peers peers) {
+        if (peers.entries().stream().anyMatch(entry -> entry.flag("mirror"))) {
+            draft.set(FormerRows.SETTING, "true");
+        }
+        if (takesMixedTypes(draft, peers)) {
+            draft.set(SinkSettings.MIXED_TYPES, "true");
+        }
+    }
+
+    /** Returns whether a sink and a source of each of its topics have columns for values of any type. */
+    static boolean takesMixedTypes(EndDraft sink, Peers peers) {
+        List<EndDraft> sources = peers.entries().stream()
+                .filter(entry -> entry.end() instanceof JdbcSourceEnd && JdbcUrls.mixesTypes(entry))
+                .toList();
+        return JdbcUrls.mixesTypes(sink)
+                && sink.topics().stream().allMatch(topics -> sources.stream().anyMatch(source -> source.uses(topics)));
+    }
+
+    @Override
+    public List<String> settings(SettingRole role) {
+        return switch (role) {
+            case USER -> List.of(ConnectionConfig.USER);
+            case PASSWORD -> List.of(ConnectionConfig.PASSWORD);
+            default -> List.of();
+        };
     }
 
     /** The traits are those of the database, so they hold for any maker's sink with such a URL. */
@@ -85,6 +109,8 @@ public final class JdbcSinkEnd extends SinkEnd {
 
     @Override
     public Set<Trait> traits(Map<String, String> config) {
-        return JdbcUrls.traits(config);
+        Set<Trait> traits = JdbcUrls.traits(config);
+        traits.addAll(Set.of(Trait.TAKES_DEFINITIONS, Trait.NESTED_AS_JSON));
+        return traits;
     }
 }

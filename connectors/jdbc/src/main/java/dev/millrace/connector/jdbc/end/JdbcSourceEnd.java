@@ -6,8 +6,9 @@ import dev.millrace.connector.jdbc.sink.SinkSettings;
 import dev.millrace.connector.jdbc.source.SourceSettings;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.EndDraft;
+import dev.millrace.rows.contract.end.KeyKind;
 import dev.millrace.rows.contract.end.Peers;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -58,10 +59,7 @@ public final class JdbcSourceEnd extends SourceEnd {
         draft.set(SourceSettings.PK_MODE, "auto", "key");
         draft.values("key").forEach(column -> draft.add(SourceSettings.PK_FIELDS, column, "key"));
         draft.set(SourceSettings.GRANULARITY, "exact_local");
-        draft.set("producer.override.max.request.size", RECORD_BYTES_MAX);
-        draft.declare(Trait.FOLLOWS, !draft.has(Trait.FINITE));
-        draft.declare(Trait.CHECKS_COLUMNS, true);
-        draft.declare(Trait.MIXED_TYPES, JdbcUrls.mixesTypes(draft));
+        draft.set(REQUEST_BYTES_MAX, RECORD_BYTES_MAX);
     }
 
     @Override
@@ -74,8 +72,7 @@ public final class JdbcSourceEnd extends SourceEnd {
         if (hasTables
                 && Boolean.parseBoolean(sink.get(SinkSettings.TABLE_DESCRIPTION))
                 && !source.isGiven(TRANSFORMS)
-                && source.topics().stream()
-                        .anyMatch(own -> sink.topics().stream().anyMatch(own::overlaps))) {
+                && source.topics().stream().anyMatch(sink::uses)) {
             source.set(SourceSettings.TABLE_DESCRIPTION, "true");
         }
         boolean sharesDatabase = JdbcUrls.database(source).equals(JdbcUrls.database(sink));
@@ -88,23 +85,20 @@ public final class JdbcSourceEnd extends SourceEnd {
     }
 
     @Override
-    public void adapt(EndDraft draft, Peers readers) {
-        if (draft.keepsColumns() && readers.all().contains(Trait.TAKES_DEFINITIONS)) {
-            draft.set(SourceSettings.TABLE_DEFINITIONS, "true");
-        }
-        if (draft.has(Trait.MIXED_TYPES)
+    public void adapt(EndDraft draft, Peers peers) {
+        // An expression needs each value in the type of its column.
+        if (JdbcUrls.mixesTypes(draft)
                 && draft.value("where") == null
-                && readers.all().contains(Trait.MIXED_TYPES)) {
+                && peers.allReaders(sink -> JdbcSinkEnd.takesMixedTypes(sink, peers) && sink.value("where") == null)) {
             draft.set(SourceSettings.MIXED_TYPES, "true");
         }
-        boolean keepsKeys = RecordKeys.PRIMARY.after(draft.config()) == RecordKeys.PRIMARY;
         boolean readsChanges = !draft.get(SourceSettings.CURSOR).isEmpty() || !draft.has(Trait.FINITE);
-        if (keepsKeys && readsChanges && readers.all().contains(Trait.TAKES_REPEATS)) {
+        if (readsChanges && peers.takeRepeats()) {
             draft.set(SourceSettings.REPEATS, "true");
         }
         // Other targets get the text 0000-00-00. A reference may stand for the URL of any database.
         Optional<Dialect> dialect = JdbcUrls.dialect(draft.get(ConnectionConfig.URL));
-        if (readers.any().contains(Trait.REAL_DATES)
+        if (peers.traits().contains(Trait.REAL_DATES)
                 && dialect.map(Dialect::hasZeroDates).orElse(true)) {
             draft.set(SourceSettings.GRANULARITY, "exact_local_zero_null");
         }
@@ -119,14 +113,7 @@ public final class JdbcSourceEnd extends SourceEnd {
     public Set<Trait> traits(Map<String, String> config) {
         Set<Trait> traits = JdbcUrls.traits(config);
         traits.add(Trait.STORED);
-        if (text(config, SourceSettings.POLL_INTERVAL_MS).equals("-1")) {
-            traits.add(Trait.FINITE);
-        }
-        if (recordKeys(config) == RecordKeys.PRIMARY
-                && text(config, SourceSettings.MODE).equals("auto")
-                && text(config, SourceSettings.CURSOR).isEmpty()) {
-            traits.add(Trait.EACH_KEY_ONCE);
-        }
+        traits.add(text(config, SourceSettings.POLL_INTERVAL_MS).equals("-1") ? Trait.FINITE : Trait.FOLLOWS);
         return traits;
     }
 
@@ -137,28 +124,38 @@ public final class JdbcSourceEnd extends SourceEnd {
     }
 
     @Override
-    public Map<String, String> topicConfig() {
-        return Map.of("max.message.bytes", RECORD_BYTES_MAX);
+    public List<String> settings(SettingRole role) {
+        return switch (role) {
+            case USER -> List.of(ConnectionConfig.USER);
+            case PASSWORD -> List.of(ConnectionConfig.PASSWORD);
+            case SELECTION ->
+                List.of(
+                        ConnectionConfig.USER,
+                        SourceSettings.QUERY,
+                        "catalog.pattern",
+                        SourceSettings.SCHEMA_PATTERN,
+                        SourceSettings.WHITELIST,
+                        SourceSettings.INCLUDE_LIST);
+            case POLL_INTERVAL -> List.of(SourceSettings.POLL_INTERVAL_MS);
+            case REQUIRED_COLUMNS -> List.of(SourceSettings.REQUIRED_COLUMNS);
+            case DEFINITIONS -> List.of(SourceSettings.TABLE_DEFINITIONS);
+            default -> List.of();
+        };
     }
 
     @Override
-    public List<String> selection() {
-        return List.of(
-                "catalog.pattern",
-                SourceSettings.SCHEMA_PATTERN,
-                SourceSettings.WHITELIST,
-                SourceSettings.INCLUDE_LIST);
-    }
-
-    @Override
-    public RecordKeys recordKeys(Map<String, String> config) {
-        return (text(config, SourceSettings.PK_FIELDS).isEmpty() ? RecordKeys.PRIMARY : RecordKeys.OPTIONAL)
-                .after(config);
+    public KeyKind keyKind(Map<String, String> config) {
+        if (!text(config, SourceSettings.PK_FIELDS).isEmpty()) {
+            return KeyKind.OPTIONAL;
+        }
+        boolean readsOnlyNewKeys = text(config, SourceSettings.MODE).equals("auto")
+                && text(config, SourceSettings.CURSOR).isEmpty();
+        return readsOnlyNewKeys ? KeyKind.UNIQUE : KeyKind.PRIMARY;
     }
 
     @Override
     public Optional<String> divide(EndDraft draft) {
-        if (isQuery(draft.config()) || !draft.has(Trait.EACH_KEY_ONCE) || !draft.has(Trait.FINITE)) {
+        if (isQuery(draft.config()) || keyKind(draft.config()) != KeyKind.UNIQUE || !draft.has(Trait.FINITE)) {
             return Optional.of("only tables that are read once are divided");
         }
         draft.set(SourceSettings.SHARED, "true");

@@ -59,7 +59,8 @@ final class JdbcUrls extends EndType implements SqlAccess {
 
     /** Returns whether the values of an entry's columns may have any type. */
     static boolean mixesTypes(EndDraft draft) {
-        return draft.keepsColumns()
+        return draft.end().type() instanceof JdbcUrls
+                && draft.keepsColumns()
                 && dialect(draft.get(ConnectionConfig.URL))
                         .filter(Dialect::mixesTypes)
                         .isPresent();
@@ -141,5 +142,12 @@ final class JdbcUrls extends EndType implements SqlAccess {
     @Override
     public boolean isInternal(String table) {
         return table.equalsIgnoreCase(TableFilter.SINK_OFFSETS);
+    }
+
+    @Override
+    public String explain(String url, SQLException error) {
+        return dialect(url)
+                .map(dialect -> dialect.explainQuery(error))
+                .orElseGet(() -> SqlAccess.super.explain(url, error));
     }
 }

@@ -90,8 +90,7 @@ final class SelectedTables {
         String format = sink.config().getOrDefault(SinkSettings.TABLE_NAME_FORMAT, TOPIC);
         return sink.topics().stream().anyMatch(topics -> {
             String table = format.replace(TOPIC, topics.target());
-            boolean isOwn =
-                    !topics.prefix().isEmpty() && source.topics().stream().anyMatch(topics::overlaps);
+            boolean isOwn = !topics.prefix().isEmpty() && source.uses(topics);
             return (isOwn && table.equalsIgnoreCase(topics.target())) || (topics.isOne() && asksFor(source, table));
         });
     }

@@ -81,6 +81,13 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
+    public String explainQuery(SQLException error) {
+        return "42S03".equals(error.getSQLState())
+                ? "the table's name has another letter case: put the names of tables and columns in double quotes"
+                : Dialect.super.explainQuery(error);
+    }
+
+    @Override
     public Engine engine() {
         return new H2Engine(this);
     }

@@ -52,7 +52,7 @@ public final class SourceSettings {
     public static final String TABLE_DEFINITIONS = "table.definition.header";
     public static final String MIXED_TYPES = "mixed.types";
     public static final String PK_MODE = "pk.mode";
-    static final String REQUIRED_COLUMNS = "required.columns";
+    public static final String REQUIRED_COLUMNS = "required.columns";
     public static final String PK_FIELDS = "pk.fields";
     static final String NUMERIC_MAPPING = "numeric.mapping";
     public static final String GRANULARITY = "timestamp.granularity";

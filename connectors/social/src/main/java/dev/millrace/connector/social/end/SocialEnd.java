@@ -3,12 +3,13 @@ package dev.millrace.connector.social.end;
 import dev.millrace.connector.social.source.SocialSettings;
 import dev.millrace.rows.contract.end.EndDraft;
 import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.end.KeyKind;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** New posts of a social network. */
@@ -28,7 +29,6 @@ public final class SocialEnd extends SourceEnd {
         draft.set(SocialSettings.URL, draft.value("url"));
         draft.set(SocialSettings.TOPIC, draft.topic(), "topic");
         draft.set(SocialSettings.MALFORMED, "fail");
-        draft.declare(Trait.FOLLOWS, true);
     }
 
     @Override
@@ -37,7 +37,17 @@ public final class SocialEnd extends SourceEnd {
     }
 
     @Override
-    public Optional<String> malformedSetting() {
-        return Optional.of(SocialSettings.MALFORMED);
+    public List<String> settings(SettingRole role) {
+        return role == SettingRole.MALFORMED ? List.of(SocialSettings.MALFORMED) : List.of();
+    }
+
+    @Override
+    public Set<Trait> traits(Map<String, String> config) {
+        return Set.of(Trait.FOLLOWS);
+    }
+
+    @Override
+    public KeyKind keyKind(Map<String, String> config) {
+        return KeyKind.EVENTS;
     }
 }

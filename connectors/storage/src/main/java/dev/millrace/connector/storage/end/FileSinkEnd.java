@@ -7,6 +7,7 @@ import dev.millrace.rows.contract.end.SinkEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Term;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,8 +23,11 @@ public abstract class FileSinkEnd extends SinkEnd {
     private static final String TOPIC = "{{topic}}";
     private static final String SUFFIX = "{{suffix}}";
 
-    protected FileSinkEnd(FileType type, String connectorClass) {
+    private final Set<Trait> ofFormat;
+
+    protected FileSinkEnd(FileType type, String connectorClass, Trait... ofFormat) {
         super(type, connectorClass, Map.of(SinkSettings.OUTPUT_PATH, "path"));
+        this.ofFormat = Set.of(ofFormat);
     }
 
     /** The key {@code table} is only a part of the template for names, so no setting stands for it. */
@@ -32,8 +36,8 @@ public abstract class FileSinkEnd extends SinkEnd {
         return key.equals("table") || super.takes(key);
     }
 
-    /** Adds the settings and traits of the format, for files with a name that comes from this key. */
-    protected abstract void configureFormat(EndDraft draft, String name, String key);
+    /** Adds the settings of the format, for files with a name that comes from this key. */
+    protected void configureFormat(EndDraft draft, String name, String key) {}
 
     @Override
     public void configure(EndDraft draft) {
@@ -59,8 +63,6 @@ public abstract class FileSinkEnd extends SinkEnd {
             draft.set(SinkSettings.IDLE_MS, "30000");
             draft.set(SinkSettings.REPLACE, "true");
         }
-        // A sink that writes other parts of a record than its value would show the header with the definition.
-        draft.declare(Trait.TAKES_DEFINITIONS, draft.keepsColumns() && !draft.isGiven(SinkSettings.PARTS));
         configureFormat(draft, name, key);
     }
 
@@ -78,7 +80,6 @@ public abstract class FileSinkEnd extends SinkEnd {
         if (hasFolders(draft)) {
             throw draft.error("path", "one file has no folders by time or field: name a folder");
         }
-        draft.declare(Trait.ONE_FILE, true);
     }
 
     /** With folders by time or field, each target has a folder above them, which a warehouse reads as a table. */
@@ -105,9 +106,16 @@ public abstract class FileSinkEnd extends SinkEnd {
                         SinkSettings.MAX_RECORDS,
                         SinkSettings.FLUSH_SIZE)
                 .anyMatch(config::containsKey);
-        return Boolean.parseBoolean(config.get(SinkSettings.REPLACE)) && !hasParts
-                ? Set.of(Trait.FILES, Trait.WHOLE_FILES)
-                : Set.of(Trait.FILES);
+        Set<Trait> traits = EnumSet.of(Trait.FILES);
+        traits.addAll(ofFormat);
+        if (Boolean.parseBoolean(config.get(SinkSettings.REPLACE)) && !hasParts) {
+            traits.add(Trait.WHOLE_FILES);
+        }
+        // A sink that writes other parts of a record than its value would show the header with the definition.
+        if (!config.containsKey(SinkSettings.PARTS)) {
+            traits.add(Trait.TAKES_DEFINITIONS);
+        }
+        return traits;
     }
 
     /** A template of the user's may keep the files of two sinks apart. */

@@ -7,8 +7,7 @@ import dev.millrace.connector.storage.source.file.Glob;
 import dev.millrace.connector.storage.source.file.PathList;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.end.EndDraft;
-import dev.millrace.rows.contract.end.Peers;
-import dev.millrace.rows.contract.end.RecordKeys;
+import dev.millrace.rows.contract.end.SettingRole;
 import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.end.Topics;
 import dev.millrace.rows.contract.end.Trait;
@@ -20,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import org.jspecify.annotations.Nullable;
 
 /** Rows of files in a folder or a bucket, with detected types. */
 public abstract class FileSourceEnd extends SourceEnd {
@@ -67,7 +64,6 @@ public abstract class FileSourceEnd extends SourceEnd {
             draft.set(FileSettings.EMPTY_POLL_WAIT_MS, "5000"); // Each listing has a price.
         }
         draft.set(EXACTLY_ONCE, "required");
-        draft.declare(Trait.FOLLOWS, !draft.has(Trait.FINITE));
     }
 
     /** Has the source find its files, columns and keys, since no layout declares them. */
@@ -84,17 +80,10 @@ public abstract class FileSourceEnd extends SourceEnd {
     }
 
     @Override
-    public void adapt(EndDraft draft, Peers readers) {
-        if (draft.keepsColumns() && readers.all().contains(Trait.TAKES_DEFINITIONS)) {
-            draft.set(FileSettings.TABLE_DEFINITION, "true");
-        }
-    }
-
-    @Override
     public Set<Trait> traits(Map<String, String> config) {
         boolean cleansUp = config.containsKey(FileSettings.FINISHED_PATH) || removesFiles(config);
         return Boolean.parseBoolean(config.getOrDefault(FileSettings.FOLLOW, String.valueOf(cleansUp)))
-                ? Set.of(Trait.FILES, Trait.STORED)
+                ? Set.of(Trait.FILES, Trait.STORED, Trait.FOLLOWS)
                 : Set.of(Trait.FILES, Trait.STORED, Trait.FINITE);
     }
 
@@ -119,21 +108,14 @@ public abstract class FileSourceEnd extends SourceEnd {
     }
 
     @Override
-    public List<String> selection() {
-        return List.of(FileSettings.INPUT_FILE_PATTERN);
-    }
-
-    @Override
-    public RecordKeys recordKeys(Map<String, String> config) {
-        boolean named = keys().keySet().stream()
-                .anyMatch(setting -> "key".equals(keys().get(setting))
-                        && !items(config, setting).isEmpty());
-        return (named ? RecordKeys.NAMED : RecordKeys.NONE).after(config);
-    }
-
-    @Override
-    public Optional<String> malformedSetting() {
-        return Optional.of(FileSettings.MALFORMED_ROWS);
+    public List<String> settings(SettingRole role) {
+        return switch (role) {
+            case SELECTION -> List.of(FileSettings.INPUT_FILE_PATTERN);
+            case COLUMN_TYPE -> List.of("field.NAME.type", "field.NAME.format", VALUE_SCHEMA);
+            case DEFINITIONS -> List.of(FileSettings.TABLE_DEFINITION);
+            case MALFORMED -> List.of(FileSettings.MALFORMED_ROWS);
+            default -> List.of();
+        };
     }
 
     @Override
@@ -144,17 +126,6 @@ public abstract class FileSourceEnd extends SourceEnd {
             config.replace(
                     FileSettings.FOLLOW, "true", "false"); // A followed file shows its columns with its first row.
         }
-    }
-
-    @Override
-    public boolean guessesType(Map<String, String> config, String column) {
-        String declared = "(?iu)field\\." + Pattern.quote(column) + "\\.(type|format)";
-        return !config.containsKey(VALUE_SCHEMA) && config.keySet().stream().noneMatch(name -> name.matches(declared));
-    }
-
-    @Override
-    public Optional<String> fileOf(Map<String, ? extends @Nullable Object> offset) {
-        return offset.get("path") instanceof String file ? Optional.of(file) : Optional.empty();
     }
 
     /** Several files are dealt out whole. */

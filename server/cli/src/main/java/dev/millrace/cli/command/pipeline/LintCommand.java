@@ -18,12 +18,10 @@ import dev.millrace.connect.worker.WorkerConfig;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Plan;
 import dev.millrace.pipeline.plan.Planner;
 import dev.millrace.pipeline.plan.shortform.FoundTables;
-import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
@@ -97,10 +95,9 @@ public final class LintCommand extends ResultCommand {
     /** Returns whether a part is a job, or of the short form with its data in files that no worker may have locked. */
     private static boolean needsNoConnection(DeclaredConnector connector, Ends ends) {
         Map<String, String> config = connector.config();
-        ConnectorEnd end = Part.isSink(config) ? ends.sink(config) : ends.source(config);
         boolean hasFiles =
                 connector.keys().values().stream().anyMatch(key -> key.endsWith("." + connector.label() + ".path"))
-                        || end.traits(config).contains(Trait.SAFE_TO_OPEN);
+                        || ends.of(config).traits(config).contains(Trait.SAFE_TO_OPEN);
         return ((hasFiles && !connector.keys().isEmpty()) || JobConfig.isJob(config))
                 && config.values().stream().noneMatch(ConnectorCheck::hasReference);
     }

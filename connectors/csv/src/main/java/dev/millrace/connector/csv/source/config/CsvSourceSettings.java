@@ -30,7 +30,7 @@ public final class CsvSourceSettings {
     static final String DECIMAL = "csv.decimal.char";
     static final String THOUSANDS = "csv.thousands.char";
     static final String ROW_MAX_BYTES = "row.max.bytes";
-    static final String REQUIRED_COLUMNS = "required.columns";
+    public static final String REQUIRED_COLUMNS = "required.columns";
     static final String KEY_FIELDS = "key.fields";
     static final String TIMEZONE = "parser.timestamp.timezone";
     static final String FILE_BUFFER_BYTES = "file.buffer.size.bytes";
