@@ -44,9 +44,7 @@ public final class PipelineException extends RuntimeException {
     }
 
     public static Problem withoutLine(Problem error) {
-        return lineOf(error)
-                .map(line -> error.edit(text -> text.substring((line + ": ").length())))
-                .orElse(error);
+        return lineOf(error).isPresent() ? error.withText(error.text().withoutLabel()) : error;
     }
 
     public List<Problem> problems() {

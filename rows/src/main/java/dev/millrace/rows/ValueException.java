@@ -41,7 +41,11 @@ public final class ValueException extends Exception implements Problem.Carrier {
 
     /** Returns this failure with advice after its reason. */
     public ValueException withRemedy(String remedy) {
-        return new ValueException(path, innermostField, Text.format("{}: {}", reason, remedy));
+        return new ValueException(path, innermostField, Text.of(reason, Term.of(Term.Kind.REMEDY, ": ", ""), remedy));
+    }
+
+    public boolean hasRemedy() {
+        return typedReason().all(Term.Kind.REMEDY).findAny().isPresent();
     }
 
     /** Returns the cause without the field. */

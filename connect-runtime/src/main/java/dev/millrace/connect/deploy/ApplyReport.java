@@ -3,6 +3,7 @@ package dev.millrace.connect.deploy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of an {@link ApplyRequest}. Contains no secret.
@@ -26,6 +27,11 @@ public record ApplyReport(
 
     public ApplyReport withProblems(List<Diagnostic> all) {
         return new ApplyReport(changes, topics, repairs, all);
+    }
+
+    /** Returns the report with a further problem. */
+    public ApplyReport with(Diagnostic problem) {
+        return withProblems(Stream.concat(problems.stream(), Stream.of(problem)).toList());
     }
 
     public boolean failed() {

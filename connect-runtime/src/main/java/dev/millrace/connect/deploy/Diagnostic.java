@@ -2,8 +2,8 @@ package dev.millrace.connect.deploy;
 
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * A finding about a connector. An error prevents the whole deployment.
@@ -71,10 +71,10 @@ public record Diagnostic(String connector, String setting, Severity severity, St
         return severity == Severity.ERROR;
     }
 
-    /** Returns the problem without the name of its setting, which Kafka's {@code ConfigDef} and its validators put into their messages. */
+    /** Returns the problem for a line that names its setting already. */
     public Problem withoutSetting() {
-        String inTransform = setting.replaceFirst("^transforms\\.[^.]+\\.", "");
-        String names = "(" + Pattern.quote(setting) + "|" + Pattern.quote(inTransform) + ")";
-        return problem.edit(text -> text.replaceFirst("^" + names + ": | for configuration " + names, ""));
+        return problem.text().terms().indexOf(Term.setting(setting)) == 0
+                ? problem.withText(problem.text().withoutLabel())
+                : problem.edit(text -> ValidationMessages.withoutName(text, setting));
     }
 }

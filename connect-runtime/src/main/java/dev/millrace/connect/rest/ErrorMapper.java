@@ -10,6 +10,8 @@ import dev.millrace.connect.plugin.PluginNotFoundException;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.code.CodeException;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.ProblemException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -23,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Converts errors to Kafka Connect's error bodies. */
 @Provider
 public final class ErrorMapper implements ExceptionMapper<Exception> {
+
+    /** The header with the {@link Code} of an error. Strict clients of Kafka Connect refuse further fields in the body. */
+    public static final String PROBLEM = "Millrace-Problem";
 
     private static final Logger LOG = LoggerFactory.getLogger(ErrorMapper.class);
 
@@ -53,13 +58,15 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
             return refusal(refused);
         }
         int status = status(error);
-        boolean explained = error instanceof RequestRefusedException && error.getCause() == null;
+        boolean explained = error instanceof RequestRefusedException
+                && (error.getCause() == null || error.getCause() instanceof ProblemException);
         if (status >= Response.Status.INTERNAL_SERVER_ERROR.getStatusCode() && !explained) {
             LOG.error("Request failed", error);
         }
         String message = message(error);
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
+                .header(PROBLEM, RequestRefusedException.codeOf(error))
                 .entity(new Body(status, message == null ? null : KnownSecrets.OF_PROCESS.hide(message)))
                 .build();
     }
@@ -71,6 +78,7 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
         int status = Response.Status.FORBIDDEN.getStatusCode();
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
+                .header(PROBLEM, Code.ACCESS_DENIED)
                 .entity(new Refusal(status, error.getMessage(), new Missing(error.reason(), error.user(), grants)))
                 .build();
     }

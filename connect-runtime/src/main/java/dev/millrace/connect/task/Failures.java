@@ -6,13 +6,13 @@ import dev.millrace.connect.access.Right;
 import dev.millrace.rows.Causes;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.RowPlace;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
@@ -53,9 +53,9 @@ public final class Failures {
 
     /** Returns the message of an error, and that of its first cause if that adds something. */
     public static String reason(Throwable error) {
-        Throwable root = Causes.of(error).reduce((outer, inner) -> inner).orElse(error);
+
         String outer = message(error);
-        String inner = message(root);
+        String inner = message(root(error));
         String reason = outer.contains(inner) ? outer : outer + ": " + inner;
         // The message of an exception that was not meant for users may be just a name or a number.
         String type = error.getClass().getSimpleName();
@@ -64,7 +64,15 @@ public final class Failures {
 
     /** Returns the {@link #reason} as a value. */
     public static Problem problem(Throwable error) {
-        return Problem.from(error, reason(error));
+        Problem problem = Problem.from(error, reason(error));
+        Term quote = Term.of(Term.Kind.QUOTE, message(root(error)), "");
+        return problem.text().hasTypedTerms()
+                ? problem
+                : problem.withText(Text.of(quote).within(problem.toString()));
+    }
+
+    private static Throwable root(Throwable error) {
+        return Causes.of(error).reduce(error, (outer, inner) -> inner);
     }
 
     public static String oneLine(String text) {
@@ -121,28 +129,16 @@ public final class Failures {
         return source == null ? "record in progress" : row(source);
     }
 
-    /** Returns the place of a record in its source. An offset may word it, in place of the entries that a map prints. */
-    private static Term row(SourceRecord record) {
-        String offset =
-                isEmpty(record.sourceOffset()) ? "" : record.sourceOffset().toString();
-        if (!offset.isEmpty() && !offset.startsWith("{")) {
-            return new Term(
-                    Term.Kind.ROW, "record from " + offset, String.valueOf(record.topic()), "row at " + offset, null);
+    /** Names a record by its place in its source. Most offsets don't tell one record from another, so the key follows. */
+    private static Text row(SourceRecord record) {
+        String topic = String.valueOf(record.topic());
+        if (record.sourceOffset() instanceof RowPlace row) {
+            return Text.of(new Term(Term.Kind.ROW, "record from " + row.place(), topic, "row at " + row.place(), null));
         }
         String text = "record from " + (isEmpty(record.sourcePartition()) ? "the source" : record.sourcePartition())
-                + (offset.isEmpty() ? "" : " at " + offset) + key(record);
-        String place = Stream.of("table", "shard")
-                .filter(unit -> !isEmpty(record.sourcePartition())
-                        && record.sourcePartition().containsKey(unit))
-                .map(unit -> "row of " + unit + " " + record.sourcePartition().get(unit) + key(record))
-                .findFirst()
-                .orElse(null);
-        return new Term(Term.Kind.ROW, text, String.valueOf(record.topic()), place, null);
-    }
-
-    /** Some offsets don't tell one record from another. */
-    private static String key(SourceRecord record) {
-        return RowName.hasKey(record) ? " with " + RowName.of(record) : "";
+                + (isEmpty(record.sourceOffset()) ? "" : " at " + record.sourceOffset());
+        return Text.of(
+                Term.of(Term.Kind.ROW, text, topic), RowName.hasKey(record) ? " with " + RowName.of(record) : "");
     }
 
     private static boolean isEmpty(@Nullable Map<String, ?> position) {

@@ -2,6 +2,7 @@ package dev.millrace.connect.task;
 
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,16 +73,14 @@ public final class Warnings {
         return new LinkedHashMap<>(byText);
     }
 
-    /**
-     * Removes the warnings about an outage that has ended: those of its kind, and the lines of a log that quote one of its errors.
-     *
-     * @param causes in the words of {@link Failures#reason}
-     */
-    public synchronized void endOutage(Collection<String> causes) {
+    /** Removes the warnings about an outage that has ended: those of its kind, and the lines of a log that quote one of its errors. */
+    public synchronized void endOutage(Collection<Problem> causes) {
         List<String> messages = causes.stream()
-                .map(cause -> cause.replaceFirst(" \\(\\w+\\)$", ""))
-                .flatMap(cause -> Stream.of(
-                        cause, cause.substring(cause.lastIndexOf(": ") + 1).strip()))
+                .map(cause -> cause.text()
+                        .all(Term.Kind.QUOTE)
+                        .findFirst()
+                        .map(Term::text)
+                        .orElseGet(cause::getCause))
                 .filter(message -> message.length() >= MESSAGE_LENGTH_MIN)
                 .toList();
         remove(warning -> warning.ofOutage()

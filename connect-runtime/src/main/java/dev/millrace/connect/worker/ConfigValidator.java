@@ -18,6 +18,7 @@ import dev.millrace.connect.worker.definition.SettingAnswers;
 import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
 import dev.millrace.connect.worker.job.JobValidation;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.RefusedConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -469,6 +470,10 @@ final class ConfigValidator {
                 .append(error)));
         message.append("\nYou can also find the above list of errors at the endpoint"
                 + " `/connector-plugins/{connectorType}/config/validate`");
-        throw RequestRefusedException.badRequest(message.toString());
+        throw RequestRefusedException.badRequest(message.toString())
+                .as(
+                        validation.problem() == null
+                                ? Code.INVALID_SETTING
+                                : validation.problem().code());
     }
 }

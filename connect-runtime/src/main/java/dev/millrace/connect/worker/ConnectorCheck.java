@@ -1,6 +1,7 @@
 package dev.millrace.connect.worker;
 
 import dev.millrace.connect.deploy.Diagnostic;
+import dev.millrace.connect.deploy.ValidationMessages;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
@@ -143,8 +144,7 @@ public record ConnectorCheck(
             for (ConfigValidation.Setting setting : validation.configs()) {
                 List<String> errors = setting.value().errors();
                 for (String message : errors) {
-                    // ConfigDef validates null in place of a value that is missing or can't be parsed.
-                    if (message.equals(errors.get(0)) || !message.startsWith("Invalid value null ")) {
+                    if (message.equals(errors.get(0)) || !ValidationMessages.isAboutNull(message)) {
                         String name = setting.value().name();
                         Problem known = validation.problem();
                         Problem problem = known != null && known.toString().equals(message)

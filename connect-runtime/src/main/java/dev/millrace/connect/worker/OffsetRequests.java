@@ -6,6 +6,7 @@ import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.WorkerStorage;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -160,11 +161,12 @@ final class OffsetRequests {
         } catch (ConnectException e) {
             if (e.getCause() instanceof UnknownMemberIdException || e.getCause() instanceof GroupNotEmptyException) {
                 throw new RequestRefusedException(
-                        500,
-                        "Failed to alter consumer group offsets for connector " + connector
-                                + " either because its tasks haven't stopped completely yet or the connector was resumed"
-                                + " before the request to alter its offsets could be successfully completed. If the"
-                                + " connector is in a stopped state, this operation can be safely retried.");
+                                500,
+                                "Failed to alter consumer group offsets for connector " + connector
+                                        + " either because its tasks haven't stopped completely yet or the connector was resumed"
+                                        + " before the request to alter its offsets could be successfully completed. If the"
+                                        + " connector is in a stopped state, this operation can be safely retried.")
+                        .as(Code.BUSY);
             }
             throw e;
         }

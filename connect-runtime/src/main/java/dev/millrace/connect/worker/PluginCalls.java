@@ -3,6 +3,7 @@ package dev.millrace.connect.worker;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.FetchedLibraries;
 import dev.millrace.connect.plugin.Plugin;
+import dev.millrace.rows.contract.problem.Code;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -146,11 +147,13 @@ final class PluginCalls {
         place.setStackTrace(thread.getStackTrace());
         LOG.warn("A call of a plugin is abandoned. plugin={} method={}", call.plugin(), call.method(), place);
         return new RequestRefusedException(
-                500,
-                "Request timed out. Plugin " + call.plugin() + " has not returned from "
-                        + call.method() + "() within " + limits.timeout().toMillis()
-                        + " ms: check the system that it connects to, or raise "
-                        + RequestSettings.PLUGIN_CALL_TIMEOUT_MS);
+                        500,
+                        "Request timed out. Plugin " + call.plugin() + " has not returned from "
+                                + call.method() + "() within "
+                                + limits.timeout().toMillis()
+                                + " ms: check the system that it connects to, or raise "
+                                + RequestSettings.PLUGIN_CALL_TIMEOUT_MS)
+                .as(Code.STALLED);
     }
 
     private static RuntimeException failure(Call call, @Nullable Throwable cause) {

@@ -6,6 +6,7 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import java.net.ConnectException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,8 @@ class WarningsTest {
         add("a", "12 records are lost", null);
         add("a", "A value is rounded", new ArithmeticException());
 
-        warnings.endOutage(List.of("can't read orders: Connection refused (SQLException)"));
+        warnings.endOutage(List.of(
+                Failures.problem(new SQLException("can't read orders", new ConnectException("Connection refused")))));
 
         assertThat(lines()).containsExactly("12 records are lost", "A value is rounded");
     }
@@ -65,7 +67,7 @@ class WarningsTest {
         warnings.add("a", Code.UNREACHABLE.of("Files given up"), null);
         warnings.add("a", Code.INCOMPLETE_TARGET.of("Rows are lost: Connection refused"), null);
 
-        warnings.endOutage(List.of("Connection refused"));
+        warnings.endOutage(List.of(Code.UNREACHABLE.of("Connection refused")));
 
         assertThat(lines()).containsExactly("Rows are lost: Connection refused");
     }

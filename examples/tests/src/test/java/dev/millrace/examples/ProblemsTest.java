@@ -1,5 +1,6 @@
 package dev.millrace.examples;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.rows.contract.problem.Code;
@@ -29,23 +30,54 @@ class ProblemsTest {
     private static final Pattern PLAIN_MESSAGE =
             Pattern.compile("(?:new \\w+Exception|LOG\\.warn)\\([^;\"]*+((?:" + LITERAL + "[^;\"]*+)+);");
     private static final Pattern SETTING_AS_WORDS = Pattern.compile("(?<=[ (])\\w+(?:\\.\\w+)++(?=[= ,;:)\"])");
-    private static final Pattern PARSING = Pattern.compile(
-            "(?:getMessage|\\bmessage|\\bcause|\\breason)\\(\\)\\)?\\s*\\.(?:contains|matches|startsWith|endsWith|split|replace(?!All\\(\"\\\\\\\\s))|matcher\\([\\w.(]*(?:getMessage|\\.message)\\(");
+    private static final String MESSAGE = "\\b(?:get\\w*Message|message|reason|cause|trace|error|warning|failure)\\b";
+    private static final String SEARCH =
+            "\\.(?:contains|includes|match|matches|startsWith|endsWith|split|replace\\w*|(?:lastI|i)ndexOf)\\(\\s*+";
 
-    /** They read the messages of a library or converter, or of a worker that may be Apache Kafka's or of an earlier release. */
-    private static final Set<String> ADAPTERS = Set.of(
-            "CodeUpload",
-            "CompilerMessage",
-            "ErrorMapper",
-            "KafkaCluster",
-            "MissingAclException",
-            "OffsetChange",
-            "OffsetClient",
-            "PayloadDecoder",
-            "ViewQuery");
+    /** A search in a message, unless it is only for blanks, punctuation or control characters. */
+    private static final Pattern PARSING =
+            Pattern.compile("(?<!state\\()" + MESSAGE + "(?:[()\\s]|\\.toString|\\.toLowerCase\\([\\w.]*)*" + SEARCH
+                    + "(?!\"(?:\\\\+(?:p\\{\\w+}|\\w)|[^\\w\"])*+\",)|\\.matcher\\([\\w.(]*" + MESSAGE);
 
-    /** They replace characters or a path, whatever the message says. */
-    private static final Set<String> CLEANERS = Set.of("ConnectorsResource", "Installer");
+    /** A search for a phrase, such as "not found" or "warning: ", in a text of any name. */
+    private static final Pattern PHRASE = Pattern.compile(
+            "(?:" + SEARCH + "|Pattern\\.compile\\(\\s*)\"[^\"\\n]*?(\\p{L}{2,}(?:(?: [a-z]{2,})+|: ))");
+
+    /** Shorter phrases also occur by chance. */
+    private static final int PHRASE_LENGTH_MIN = 12;
+
+    /** The files that read messages without a code, each with the author of those messages. */
+    private static final Map<String, String> ADAPTERS = Map.ofEntries(
+            entry("ChannelFile|LocalOutput|TooManyOpenFiles", "the operating system, through a plain IOException"),
+            entry("AcceptedTls|ConnectionFailure|HttpTransport", "the JDK's TLS and HTTP"),
+            entry("CompilerMessage", "javac"),
+            entry(
+                    "BrokerAccess|LoadedStores|MechanismSettings|MissingAclException|RoutineLines|SendErrors",
+                    "Kafka's clients"),
+            entry("ValidationMessages|setting", "Kafka's ConfigDef"),
+            entry("KafkaConnectErrors", "Kafka Connect, and workers of earlier releases"),
+            entry("Traces|WithoutMessages", "the JVM, in the stack trace of a stored status"),
+            entry("Failures", "the exceptions of any plugin, and Kafka's producer"),
+            entry("AvroSchema|ConnectorJson|FrameParser|SchemaText", "Jackson"),
+            entry("YamlMistakes", "the YAML parser"),
+            entry("ErrorMapper", "RESTEasy"),
+            entry("Expression|SyntaxMistakes", "CEL"),
+            entry("S3Failures", "the AWS SDK"),
+            entry("Attempts|BulkOutcomes|Faults|RefusedException", "Elasticsearch"),
+            entry("\\w+Dialect|H2Message|Transactions", "its database"));
+
+    /** The files that search any message for a text from elsewhere, and know none of its words. */
+    private static final Map<String, String> SEARCHES = Map.of(
+            "JobTester|TransformCase", "the error that a user's test expects",
+            "Installer|ViewQuery", "a temporary path, or a URL with a password",
+            "Manual", "the manual's pages and quotes",
+            "RepeatCounts", "digits, to count similar lines of the log",
+            "Text", "the problem that a wrapping exception quotes");
+
+    /** The files that read our own output, where that is no problem's message. */
+    private static final Map<String, String> OUTPUT_READERS = Map.of(
+            "Candidates|CompletionScript|ZshCompletion", "the help of options, from which a shell's script is made",
+            "StartWatch", "the start of a detached node, which has only its log until it listens");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
     private static final Set<String> SETTINGS = new HashSet<>();
@@ -55,7 +87,7 @@ class ProblemsTest {
     static void read() throws IOException {
         for (Path file : Checkout.files(Checkout.ROOT)) {
             Path path = Checkout.ROOT.relativize(file);
-            if (path.toString().matches("(connect|pipeline|rows|server).*/src/main/.*\\.java")) {
+            if (path.toString().matches("(?!examples|.*/vendor/).*/src/main/.*\\.(java|js)")) {
                 SOURCES.put(path, NO_CODE.matcher(Files.readString(file)).replaceAll(""));
             } else if (path.startsWith("docs/connectors") && path.toString().endsWith(".md")) {
                 String[] parts = Files.readString(file).split("settings:(begin|end)", -1);
@@ -104,12 +136,37 @@ class ProblemsTest {
 
     @Test
     void only_adapters_parse_messages() {
-        assertThat(files("", PARSING, call -> true))
-                .filteredOn(path -> !path.startsWith("connectors"))
-                .map(path -> path.getFileName().toString().replace(".java", ""))
-                .filteredOn(name -> !CLEANERS.contains(name))
+        // The planner of SQL and the databases' packages also search statements for phrases.
+        Stream<Path> withPhrases = files("", PHRASE, call -> true).stream()
+                .filter(path -> !path.startsWith("streams-sql") && !path.startsWith("connectors/jdbc"));
+
+        assertThat(Stream.concat(files("", PARSING, call -> true).stream(), withPhrases))
+                .filteredOn(
+                        path -> !isAmong(ADAPTERS, path) && !isAmong(SEARCHES, path) && !isAmong(OUTPUT_READERS, path))
                 .as("read the code and the terms of Problem.from(exception)")
-                .isSubsetOf(ADAPTERS);
+                .isEmpty();
+    }
+
+    @Test
+    void no_adapter_looks_for_a_phrase_that_another_file_writes() {
+        List<Path> others = SOURCES.keySet().stream()
+                .filter(path -> !isAmong(ADAPTERS, path))
+                .toList();
+
+        // Our worker copies Kafka Connect's words for other clients.
+        assertThat(SOURCES.keySet().stream()
+                        .filter(path -> isAmong(ADAPTERS, path) && !path.endsWith("KafkaConnectErrors.java"))
+                        .flatMap(path -> PHRASE.matcher(SOURCES.get(path)).results())
+                        .map(call -> call.group(1))
+                        .filter(phrase -> phrase.length() >= PHRASE_LENGTH_MIN))
+                .filteredOn(phrase ->
+                        others.stream().anyMatch(path -> SOURCES.get(path).contains(phrase)))
+                .isEmpty();
+    }
+
+    private static boolean isAmong(Map<String, String> files, Path path) {
+        return files.keySet().stream()
+                .anyMatch(names -> path.getFileName().toString().matches("(" + names + ")\\.\\w+"));
     }
 
     private static List<Path> files(String module, Pattern pattern, Predicate<MatchResult> isWrong) {

@@ -11,11 +11,11 @@ import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,36 +63,12 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
         return problem.withText(parts.toArray());
     }
 
-    /** Returns the wording for a status. Its texts, such as Kafka's stack traces, quote these problems. */
+    /** Returns the wording for a status with these problems. Its other texts, such as stack traces, stay as they are. */
     public Messages messages(Stream<Problem> problems) {
-        List<Problem> longestFirst = problems.sorted(
-                        Comparator.comparing(problem -> -problem.toString().length()))
-                .toList();
-        return new Messages(text -> replace(text, longestFirst), this::apply);
-    }
-
-    private String replace(String text, List<Problem> quoted) {
-        String worded = text;
-        for (Problem problem : quoted) {
-            if (worded.contains(problem.toString())) {
-                worded = replaceInCauses(
-                        worded.replace(problem.toString(), apply(problem).toString()), problem);
-            }
-        }
-        return worded;
-    }
-
-    /** The message of a cause in a stack trace is a part of the problem. */
-    private String replaceInCauses(String trace, Problem problem) {
-        List<Term> terms = problem.text().terms();
-        String worded = trace;
-        for (int from = 0; from < terms.size() && trace.contains("\nCaused by: "); from++) {
-            for (int to = terms.size(); to > from; to--) {
-                Problem part = problem.withText(new Text(terms.subList(from, to)));
-                worded = worded.replace("Exception: " + part + "\n", "Exception: " + apply(part) + "\n");
-            }
-        }
-        return worded;
+        Map<String, String> worded = new HashMap<>();
+        problems.forEach(
+                problem -> worded.putIfAbsent(problem.toString(), apply(problem).toString()));
+        return new Messages(text -> worded.getOrDefault(text, text), this::apply);
     }
 
     /** Words a problem without the place of its row, so that equal reasons can be counted. */
@@ -108,10 +84,7 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
         return switch (term.kind()) {
             case SETTING -> key(keys().get(term.name()), term);
             case TRANSFORM -> key(OF_TRANSFORMS.get(term.name()), term);
-            case ROW ->
-                term.as(RecordPosition.of(term)
-                        .map(position -> rows.get(position.toString()))
-                        .orElse(Objects.requireNonNullElse(term.value(), term.text())));
+            case ROW -> row(term);
             case TOLERANCE -> term.as(TOLERANCE);
             case SET_ASIDE -> Text.of("set ", term.as(TOLERANCE), " to set such rows aside");
             case SIZE_LIMIT ->
@@ -123,8 +96,16 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
             case SET_OFFSETS -> term.as("millrace offsets set " + connector);
             case RENAME -> fileAdvice("give " + origin + " another name");
             case CORRECT_ROW -> term.as("correct the table, or correct the row and load all again (--fresh)");
-            case WORDS, REMEDY, LINE, KEY, TABLE, COLUMN, FILE_ADVICE, OPTION_ADVICE -> term;
+            case WORDS, REMEDY, AND, QUOTE, LINE, KEY, TABLE, TOPIC, COLUMN, FILE_ADVICE, OPTION_ADVICE -> term;
         };
+    }
+
+    private Object row(Term row) {
+        Optional<RecordPosition> position = RecordPosition.of(row);
+        if (position.isPresent()) {
+            return row.as(rows.getOrDefault(position.get().toString(), row.text()));
+        }
+        return row.value() == null ? Text.of(row.as("row of "), Term.topic(row.name())) : row.as(row.value());
     }
 
     private static Term fileAdvice(String words) {
@@ -146,7 +127,7 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
     private boolean joinsEntries(List<Term> terms, int i) {
         return i > 0
                 && i + 1 < terms.size()
-                && terms.get(i).text().equals(" and ")
+                && terms.get(i).kind() == Term.Kind.AND
                 && isInConfig(terms.get(i - 1))
                 && isInConfig(terms.get(i + 1));
     }

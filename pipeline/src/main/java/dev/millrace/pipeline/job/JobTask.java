@@ -11,8 +11,12 @@ import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.JobClassLoader;
 import dev.millrace.pipeline.sql.SqlJob;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.disk.MemoryBudget;
+import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.errors.StreamsException;
 import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.StreamThread;
@@ -120,11 +124,7 @@ public final class JobTask extends AbstractJobTask {
         boolean ended = application().state().ended();
         Throwable failure = application().failure();
         if (failure != null) {
-            boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
-            String message =
-                    JobFrames.prefix(failure, className) + (explainsItself ? failure.getMessage() : failure.toString());
-            var error = new ConnectException(
-                    className.equals(SqlJob.CLASS) ? SqlJob.inOwnWords(message) : message, failure);
+            ConnectException error = problem(failure).toException(failure);
             var rights = new JobRights(
                     applicationId, requireNonNull(job).inspection().topics());
             throw MissingAclException.of(error, rights::remedy).orElse(error);
@@ -132,6 +132,22 @@ public final class JobTask extends AbstractJobTask {
         if (ended) {
             throw new ConnectException("The job's threads have ended: see the worker's log for the cause");
         }
+    }
+
+    private Problem problem(Throwable failure) {
+        String place = JobFrames.prefix(failure, className);
+        if (failure instanceof RecordFailedException refused && refused.handler() != null) {
+            // The author of a query sets these handlers by a key of the pipeline.
+            return className.equals(SqlJob.CLASS) && !refused.handler().equals("production.exception.handler")
+                    ? Code.BAD_ROW.of(
+                            "{}{}give the pipeline {}.",
+                            place,
+                            refused.explanation(),
+                            Term.TOLERANCE.as("errors: {tolerance: all}"))
+                    : Problem.of(Code.BAD_ROW, place + failure.getMessage());
+        }
+        boolean explainsItself = failure instanceof StreamsException || failure instanceof KafkaException;
+        return Problem.from(failure, place + (explainsItself ? failure.getMessage() : failure.toString()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.millrace.pipeline.operate;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,6 +20,13 @@ public record OperationReport(
         List<String> rows,
         Map<String, Object> figures,
         @Nullable String destroys) {
+
+    /** The figure of a reload or recompute that lists the warnings of its summary. */
+    public static final String WARNINGS = "warnings";
+
+    public Collection<?> warnings() {
+        return figures.get(WARNINGS) instanceof Collection<?> warnings ? warnings : List.of();
+    }
 
     /** Returns the report as text. */
     public List<String> lines() {

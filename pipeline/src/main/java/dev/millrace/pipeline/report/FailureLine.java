@@ -8,7 +8,9 @@ import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.graph.Progress;
 import dev.millrace.pipeline.graph.ShortFormWords;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Map;
 
@@ -22,9 +24,16 @@ public record FailureLine(Graph graph, ConnectWorker worker) {
         Map<String, String> rows = RecordPosition.in(failure.error())
                 .findFirst()
                 .filter(position -> words.origin() != null)
-                .map(position -> new RefusedRows(worker, failure.connector()).withLine(position, sources))
+                .map(position ->
+                        new RefusedRows(worker, failure.connector()).withLine(position, topic(position), sources))
                 .orElse(Map.of());
         Problem error = words.withRows(rows).apply(failure.error());
         return error.withText(words.part(failure.title() + " failed"), ": ", error);
+    }
+
+    private String topic(RecordPosition row) {
+        return graph.ownWords()
+                .apply(Problem.of(Code.OTHER, Term.topic(row.partition().topic())))
+                .toString();
     }
 }

@@ -5,6 +5,7 @@ import dev.millrace.connect.access.Needs;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.Secrets;
+import dev.millrace.rows.contract.problem.Problem;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -37,7 +38,8 @@ public final class DescriptionsResource {
         try {
             return new WorkerDescriptions(worker.settings(), worker.tableCheck(), secrets).of(body);
         } catch (KafkaException e) {
-            throw RequestRefusedException.badRequest(secrets.hide(String.valueOf(e.getMessage())));
+            throw RequestRefusedException.badRequest(secrets.hide(String.valueOf(e.getMessage())))
+                    .as(Problem.from(e).code());
         }
     }
 }

@@ -67,13 +67,6 @@ public final class SqlJob implements Job {
         return record;
     }
 
-    /** Words a failure for the author of a query, who sets the engine's handlers by a key of the pipeline. */
-    public static String inOwnWords(String failure) {
-        return failure.replaceFirst(
-                "(deserialization|processing)\\.exception\\.handler=log-and-continue",
-                "give the pipeline errors: {tolerance: all}");
-    }
-
     @Override
     public Topology build(JobContext context) {
         Map<String, Object> config = context.serdeSettings();

@@ -68,12 +68,13 @@ class ShortFormWordsTest {
     }
 
     @Test
-    void words_a_problem_in_a_stack_trace() {
+    void words_the_messages_of_a_status_and_keeps_its_stack_traces() {
         Problem problem = Code.MISSING_KEY.of("t: {}", Text.format("set {pk.fields}"));
-        String trace = "AException: t: set %1$s\n\tat pk.fields\nCaused by: BException: set %1$s\n";
+        String trace = "AException: t: set pk.fields\n\tat pk.fields\n";
+        var messages = words("sources.a").messages(Stream.of(problem));
 
-        assertThat(words("sources.a").messages(Stream.of(problem)).textOrNull(trace.formatted("pk.fields")))
-                .isEqualTo(trace.formatted("sources.a.key"));
+        assertThat(messages.textOrNull(problem.toString())).isEqualTo("t: set sources.a.key");
+        assertThat(messages.textOrNull(trace)).isEqualTo(trace);
     }
 
     @Test

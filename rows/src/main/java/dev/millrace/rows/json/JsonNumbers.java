@@ -79,7 +79,7 @@ public final class JsonNumbers {
     }
 
     private static ValueException exponentTooLarge() {
-        return new ValueException("has an exponent beyond " + SCALE_MAX + ": write it as a string");
+        return new ValueException("has an exponent beyond " + SCALE_MAX).withRemedy("write it as a string");
     }
 
     private static boolean isShort(String text) {

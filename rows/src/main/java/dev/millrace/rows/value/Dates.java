@@ -17,10 +17,11 @@ public final class Dates {
     public static int toEpochDay(Date date) throws ValueException {
         long day = date.getTime() / DAY_MS;
         if (day * DAY_MS != date.getTime()) {
-            throw new ValueException("has a time of day in UTC, which a date can't hold: make it a timestamp");
+            throw new ValueException("has a time of day in UTC, which a date can't hold")
+                    .withRemedy("make it a timestamp");
         }
         if (day != (int) day) {
-            throw new ValueException("is beyond the range of dates: make it a timestamp");
+            throw new ValueException("is beyond the range of dates").withRemedy("make it a timestamp");
         }
         return (int) day;
     }
@@ -36,7 +37,7 @@ public final class Dates {
     /** Connect's times include 24:00. */
     private static long requireTime(long ms) throws ValueException {
         if (ms < 0 || ms > DAY_MS) {
-            throw new ValueException("is no time of day from 00:00 to 24:00: make it a timestamp");
+            throw new ValueException("is no time of day from 00:00 to 24:00").withRemedy("make it a timestamp");
         }
         return ms;
     }

@@ -29,6 +29,9 @@ final class FailedRecords {
     private static final String DESERIALIZATION = "deserialization.exception.handler";
     private static final String HEADER_PREFIX = "__streams.errors.";
 
+    /** @param handler the setting that drops such records, which completes the text */
+    private record Remedy(String text, @Nullable String handler) {}
+
     private final TaskId taskId;
     private final FailurePolicy policy;
     private final RecordCollector collector;
@@ -105,7 +108,7 @@ final class FailedRecords {
                 wrongType ? FailureResponse.FAIL : policy.production(),
                 what,
                 wrongType
-                        ? "To mend it, " + serde.remedy() + "."
+                        ? new Remedy("To mend it, " + serde.remedy() + ".", null)
                         : remedy("If the serde is the wrong one", serde, cause, "production.exception.handler"),
                 cause);
     }
@@ -142,30 +145,28 @@ final class FailedRecords {
     }
 
     /** Returns the remedy for a wrong type. It mostly comes from the default serde. */
-    private String remedy(@Nullable Object key, @Nullable Object value, Exception cause, String setting) {
+    private Remedy remedy(@Nullable Object key, @Nullable Object value, Exception cause, String setting) {
         if (cause instanceof ClassCastException) {
-            return "It was given " + SerdeUse.typeOf(key) + " as key and " + SerdeUse.typeOf(value)
-                    + " as value. If it expects other types, set the serdes where its records are read (Consumed, "
-                    + "Grouped, Repartitioned or Materialized), or default.key.serde and default.value.serde.";
+            return new Remedy(
+                    "It was given " + SerdeUse.typeOf(key) + " as key and " + SerdeUse.typeOf(value)
+                            + " as value. If it expects other types, set the serdes where its records are read (Consumed, "
+                            + "Grouped, Repartitioned or Materialized), or default.key.serde and default.value.serde.",
+                    null);
         }
-        return "Fix the cause, or drop such records: " + dropping(setting);
+        return new Remedy("Fix the cause, or drop such records: ", setting);
     }
 
     /** Returns the remedy for a serde's failure. A value that does not fit its Java type comes with its own remedy. */
-    private String remedy(String condition, SerdeUse serde, Exception cause, String setting) {
+    private Remedy remedy(String condition, SerdeUse serde, Exception cause, String setting) {
         String otherSerde = cause instanceof UnfitValueException ? "" : condition + ", " + serde.remedy() + ". ";
-        return otherSerde + "If only some records are bad, drop them: " + dropping(setting);
-    }
-
-    private static String dropping(String setting) {
-        return setting + "=log-and-continue.";
+        return new Remedy(otherSerde + "If only some records are bad, drop them: ", setting);
     }
 
     private void respond(
             @Nullable ConsumerRecord<byte[], byte[]> origin,
             FailureResponse response,
             String what,
-            String remedy,
+            Remedy remedy,
             Exception cause) {
         leaveOut(origin, tolerate(origin, response, what, remedy, cause), cause);
     }
@@ -174,11 +175,11 @@ final class FailedRecords {
             @Nullable ConsumerRecord<byte[], byte[]> origin,
             FailureResponse response,
             String what,
-            String remedy,
+            Remedy remedy,
             Exception cause) {
         String message = failure(what, origin, cause);
         if (response == FailureResponse.FAIL) {
-            throw new RecordFailedException(message + ". " + remedy, cause);
+            throw new RecordFailedException(message + ". " + remedy.text(), remedy.handler(), cause);
         }
         return message;
     }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,14 +75,32 @@ public record StatusDetails(
         return Stream.concat(Stream.of(connector), tasks.stream());
     }
 
-    /** Returns the values of all its messages, the present ones first. */
-    public Stream<Problem> problems() {
-        Stream<Problem> present = parts().map(Part::activity)
+    /** Returns a task, or for null the connector itself. */
+    public Optional<Part> part(@Nullable Integer id) {
+        return parts().filter(part -> Objects.equals(part.id(), id)).findFirst();
+    }
+
+    /** Returns the cause of that part's trouble, or null. */
+    public @Nullable Problem problemOf(@Nullable Integer id) {
+        return part(id).map(part -> part.activity().trouble())
+                .map(Trouble::problem)
+                .orElse(null);
+    }
+
+    /** Returns the values of its troubles, errors and warnings. */
+    public Stream<Problem> presentProblems() {
+        Stream<Problem> ofParts = parts().map(Part::activity)
                 .flatMap(part -> Stream.concat(
                         Stream.ofNullable(part.trouble()).map(Trouble::problem), part.problems().stream()));
+        return Stream.concat(Stream.ofNullable(trouble).map(Trouble::problem), ofParts)
+                .distinct();
+    }
+
+    /** Returns the present problems, and then those of earlier failures. */
+    public Stream<Problem> problems() {
         Stream<Problem> past = parts().flatMap(part -> part.activity().failures().stream())
                 .flatMap(failure -> Stream.ofNullable(failure.problem()));
-        return Stream.concat(present, past).distinct();
+        return Stream.concat(presentProblems(), past).distinct();
     }
 
     public StatusDetails withLag(@Nullable Long total) {

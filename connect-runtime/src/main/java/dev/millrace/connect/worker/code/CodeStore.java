@@ -83,11 +83,6 @@ public final class CodeStore implements AutoCloseable {
         }
     }
 
-    /** Returns the message with which {@link #check} refuses an artifact that the cluster lacks. */
-    public static String missingMessage(String digest) {
-        return StoredCode.missingMessage(digest);
-    }
-
     /** Returns the digests that a deployment must upload. The others stay long enough for it. Stores nothing. */
     public List<String> missing(List<String> digests) {
         List<String> deployed = notProvided(digests);

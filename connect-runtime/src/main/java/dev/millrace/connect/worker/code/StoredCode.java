@@ -215,11 +215,10 @@ final class StoredCode {
     }
 
     private static CodeException missing(String digest) {
-        return new CodeException(Reason.MISSING, missingMessage(digest));
-    }
-
-    static String missingMessage(String digest) {
-        return "the code " + Digests.abbreviate(digest) + " is not in the cluster: deploy the job with millrace apply";
+        return new CodeException(
+                Reason.MISSING,
+                "the code " + Digests.abbreviate(digest)
+                        + " is not in the cluster: deploy the job with millrace apply");
     }
 
     private static ConnectException unwritable(@Nullable IOException cause) {

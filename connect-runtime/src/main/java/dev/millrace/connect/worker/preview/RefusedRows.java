@@ -39,26 +39,31 @@ public record RefusedRows(ConnectWorker worker, String sink) {
     /** Returns the name of each row that can be read, by the text of its position. */
     public Map<String, String> names(List<RecordPosition> positions) {
         Map<String, String> names = new HashMap<>();
-        positions.forEach(position -> read(position).ifPresent(row -> names.put(position.toString(), name(row))));
+        positions.forEach(
+                position -> read(position).ifPresent(row -> names.put(position.toString(), name(row, row.topic()))));
         return names;
     }
 
-    /** Like {@link #names}, with the file and line of a row that one of these sources has read. That may take seconds. */
-    public Map<String, String> withLine(RecordPosition position, List<Map<String, String>> sources) {
+    /**
+     * Like {@link #names}, with the file and line of a row that one of these sources has read. That may take seconds.
+     *
+     * @param topic the user's words for the row's topic
+     */
+    public Map<String, String> withLine(RecordPosition position, String topic, List<Map<String, String>> sources) {
         return read(position)
                 .map(row -> new LineSearch(
                                 worker.worker().plugins(), worker.worker().secrets())
                         .find(row, sources)
                         .map(line -> "row at " + line)
-                        .orElseGet(() -> name(row)))
+                        .orElseGet(() -> name(row, topic)))
                 .map(name -> Map.of(position.toString(), name))
                 .orElse(Map.of());
     }
 
-    private String name(SinkRecord row) {
+    private String name(SinkRecord row, String topic) {
         return TableDescription.isAllOf(row)
                 ? "empty table " + row.topic()
-                : worker.worker().secrets().hide("row of " + row.topic() + " with " + RowName.of(row));
+                : worker.worker().secrets().hide("row of " + topic + " with " + RowName.of(row));
     }
 
     /** Returns nothing for a record that has expired or can't be converted: its position then names it. */

@@ -168,7 +168,7 @@ final class ActivityTracker {
     }
 
     private Problem shown(Problem error) {
-        int lengthMax = error.text().terms().size() > 1 ? OWN_ERROR_LENGTH_MAX : ERROR_LENGTH_MAX;
+        int lengthMax = error.text().hasTypedTerms() ? OWN_ERROR_LENGTH_MAX : ERROR_LENGTH_MAX;
         return error.hide(hideSecrets).edit(text -> text.substring(0, Math.min(text.length(), lengthMax)));
     }
 }

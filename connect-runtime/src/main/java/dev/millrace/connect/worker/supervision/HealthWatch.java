@@ -31,7 +31,7 @@ final class HealthWatch {
     private final UnaryOperator<Problem> shown;
 
     /** The errors of the present trouble. */
-    private final Set<String> causes = new HashSet<>();
+    private final Set<Problem> causes = new HashSet<>();
 
     /** @param shown makes an error fit for the status */
     HealthWatch(@Nullable Trouble inherited, UnaryOperator<Problem> shown) {
@@ -82,7 +82,7 @@ final class HealthWatch {
     private @Nullable Problem noted(@Nullable Problem error) {
         Problem cause = error == null ? null : shown.apply(error.edit(Failures::oneLine));
         if (cause != null && causes.size() < CAUSES_MAX) {
-            causes.add(cause.toString());
+            causes.add(cause);
         }
         return cause;
     }

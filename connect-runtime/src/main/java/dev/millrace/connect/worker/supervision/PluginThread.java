@@ -105,7 +105,7 @@ public abstract class PluginThread implements WarningCapture.Owner {
     }
 
     /** Removes the warnings about an outage that had these causes. */
-    final void endOutage(Collection<String> causes) {
+    final void endOutage(Collection<Problem> causes) {
         warnings.endOutage(causes);
         ledger.warnings().endOutage(causes);
     }

@@ -56,7 +56,7 @@ public final class Purge implements Operation {
         private final OperationContext context;
         private final ConnectWorker worker;
         private final BrokerCleanup brokers;
-        private final List<String> failures = new ArrayList<>();
+        private final List<PurgeReport.Failure> failures = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private Remains remains;
 
@@ -211,7 +211,8 @@ public final class Purge implements Operation {
             try {
                 action.run();
             } catch (RuntimeException e) {
-                failures.add(worker.worker().secrets().hide(subject + ": " + e.getMessage()));
+                failures.add(new PurgeReport.Failure(
+                        subject, worker.worker().secrets().hide(String.valueOf(e.getMessage()))));
             }
         }
 

@@ -20,6 +20,9 @@ import java.util.function.Predicate;
 /** Words one purge: a line for each kind of thing that goes, and for each reason to keep some. The figures have all names. */
 final class PurgeReport {
 
+    /** @param subject a connector, or a kind of data */
+    record Failure(String subject, String error) {}
+
     private final boolean dryRun;
     private final List<String> lines = new ArrayList<>();
     private final List<String> destroyed = new ArrayList<>();
@@ -35,9 +38,9 @@ final class PurgeReport {
             Ownership ownership,
             SchemaCleanup schemas,
             List<String> notes,
-            List<String> failures) {
-        Predicate<Remains.Part> isReset =
-                part -> part.isSource() && failures.stream().noneMatch(line -> line.startsWith(part + ": "));
+            List<Failure> failures) {
+        Predicate<Remains.Part> isReset = part -> part.isSource()
+                && failures.stream().noneMatch(failure -> failure.subject().equals(part.connector()));
         deleted("parts", "", "part", present, present);
         deleted("topics", "", "topic", ownership.topics, folded(ownership.topics, ownership));
         deleted("groups", "", "group", ownership.groups, ownership.groups);
@@ -63,7 +66,10 @@ final class PurgeReport {
         kept("keptSubjects", "subject", schemas.kept);
         remains.parts().forEach(part -> lines.addAll(warnings(part, ownership)));
         lines.addAll(notes);
-        failures.stream().distinct().forEach(line -> lines.add("failed: " + line + "; then repeat the purge"));
+        failures.stream()
+                .distinct()
+                .forEach(failure ->
+                        lines.add("failed: " + failure.subject() + ": " + failure.error() + "; then repeat the purge"));
         return new OperationReport(
                 dryRun || failures.isEmpty(),
                 lines,

@@ -352,7 +352,9 @@ public final class Rewind {
                         "jobs",
                         jobs,
                         "sinks",
-                        sinks),
+                        sinks,
+                        OperationReport.WARNINGS,
+                        warnings),
                 dryRun ? destroys : null);
     }
 }

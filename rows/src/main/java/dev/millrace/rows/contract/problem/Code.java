@@ -11,6 +11,7 @@ public enum Code {
     UNREACHABLE,
     STALLED,
     SUSPENDED,
+    BUSY,
     ACCESS_DENIED,
     MISSING_TABLE,
     MISSING_KEY,
@@ -28,7 +29,7 @@ public enum Code {
 
     /** Returns whether such a problem may pass without a user's help. */
     public boolean isTransient() {
-        return this == UNREACHABLE || this == STALLED || this == SUSPENDED;
+        return this == UNREACHABLE || this == STALLED || this == SUSPENDED || this == BUSY;
     }
 
     /** Returns its section, as {@code millrace docs} takes it. */

@@ -27,6 +27,10 @@ public record Term(
         WORDS,
         /** The punctuation before a remedy. The first one ends the cause. */
         REMEDY,
+        /** Joins two things that belong together, such as settings. */
+        AND,
+        /** The message of the innermost exception, in the words of its library or plugin. */
+        QUOTE,
         SETTING,
         /** A line of a file. The name is the file, and the value is the number. */
         LINE,
@@ -35,8 +39,10 @@ public record Term(
         KEY,
         /** The name is the table's topic. A missing table has the name that the user has typed. */
         TABLE,
+        /** The topic by which a row is named. */
+        TOPIC,
         COLUMN,
-        /** Named by its topic. It has a position there, or its place in the source as its value. */
+        /** Named by its topic. It may have a position there, or its place in the source as its value. */
         ROW,
         /** The name is the simple name of its class. */
         TRANSFORM,
@@ -88,6 +94,10 @@ public record Term(
 
     public static Term table(String topic) {
         return of(Kind.TABLE, topic, topic);
+    }
+
+    public static Term topic(String name) {
+        return of(Kind.TOPIC, name, name);
     }
 
     public static Term column(String name) {

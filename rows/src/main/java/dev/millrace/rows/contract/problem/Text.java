@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A sentence whose settings, tables and rows stay typed, so that a front end can word them without parsing. */
 public record Text(List<Term> terms) {
     private static final Pattern PLACEHOLDER = Pattern.compile(
-            "\\{(|start-again|tolerance|\\w+:|\\w+\\.(?:[^{}]|\\{})+)}|; |: (?=(?:set|give|name|add|remove|raise|restore|check|correct|grant|leave) )");
+            "\\{(|start-again|tolerance|\\w+:|\\w+\\.(?:[^{}]|\\{})+)}|(?<=})( and )(?=\\{)|; |: (?=(?:set|give|name|add|remove|raise|restore|check|correct|grant|leave) )");
 
     public Text {
         terms = List.copyOf(terms);
@@ -56,10 +56,8 @@ public record Text(List<Term> terms) {
         int end = 0;
         for (Matcher found = PLACEHOLDER.matcher(template); found.find(); end = found.end()) {
             parts.add(template.substring(end, found.start()));
-            parts.add(
-                    found.group(1) == null
-                            ? Term.of(Term.Kind.REMEDY, found.group(), "")
-                            : part(found.group(1), values));
+            Term.Kind joint = found.group(2) == null ? Term.Kind.REMEDY : Term.Kind.AND;
+            parts.add(found.group(1) == null ? Term.of(joint, found.group(), "") : part(found.group(1), values));
         }
         parts.add(template.substring(end));
         return of(parts.toArray());
@@ -79,6 +77,18 @@ public record Text(List<Term> terms) {
                 yield placeholder.endsWith(":") ? Term.key(name.replace(":", "")) : Term.setting(name);
             }
         };
+    }
+
+    /** Returns whether it has more than plain words, so that a front end may word it differently. */
+    public boolean hasTypedTerms() {
+        return terms.stream().anyMatch(term -> term.kind() != Term.Kind.WORDS && term.kind() != Term.Kind.QUOTE);
+    }
+
+    /** Returns the text without its first term, if a colon follows that. */
+    public Text withoutLabel() {
+        return terms.size() > 1 && terms.get(1).text().startsWith(": ")
+                ? of(terms.get(1).text().substring(2), new Text(terms.subList(2, terms.size())))
+                : this;
     }
 
     /** Returns the terms of one kind. */

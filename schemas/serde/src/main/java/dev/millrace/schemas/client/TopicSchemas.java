@@ -216,15 +216,14 @@ public final class TopicSchemas {
         }
     }
 
-    /** Adds the topic to the registry's errors. */
+    /** Adds the topic to the registry's errors. The error without it becomes the cause. */
     private static <T> T naming(String topic, Supplier<T> call) {
         try {
             return call.get();
         } catch (RegistryRefusedException e) {
-            throw new RegistryRefusedException(
-                    "Topic " + topic + ": " + e.getMessage(), e.getCause(), e.isIncompatible());
+            throw new RegistryRefusedException("Topic " + topic + ": " + e.getMessage(), e, e.isIncompatible());
         } catch (RegistryUnavailableException e) {
-            throw new RegistryUnavailableException("Topic " + topic + ": " + e.getMessage(), e.getCause());
+            throw new RegistryUnavailableException("Topic " + topic + ": " + e.getMessage(), e);
         }
     }
 }

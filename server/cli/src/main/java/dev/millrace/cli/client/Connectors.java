@@ -56,7 +56,8 @@ public final class Connectors {
         return client.find(RestClient.path("connectors", name, "status"))
                 .map(answer -> RestClient.as(answer, Status.class))
                 .map(status -> status.type().equals("sink") && isJob(name) ? status.asJob() : status)
-                .orElseGet(() -> new Status(name, "unknown", new Status.Part(null, "UNASSIGNED", "", null), List.of()));
+                .orElseGet(() ->
+                        new Status(name, "unknown", new Status.Part(null, "UNASSIGNED", "", null, null), List.of()));
     }
 
     /** Returns whether a connector is a job, which the routes of Kafka Connect show as a sink. */

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.cli.access.HttpLogin;
 import dev.millrace.cli.access.LoginFile;
+import dev.millrace.connect.rest.ErrorMapper;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.net.URI;
@@ -28,8 +31,8 @@ public final class RestClient {
     /** Longer than the 90 s after which Kafka Connect answers with its own error. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final int REBALANCE_ATTEMPTS_MAX = 60;
-    private static final long REBALANCE_BACKOFF_MS = 500;
+    private static final int BUSY_ATTEMPTS_MAX = 60;
+    private static final long BUSY_BACKOFF_MS = 500;
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
@@ -119,32 +122,36 @@ public final class RestClient {
         }
     }
 
-    /** Returns the answer; a missing node if it has no body. Repeats a request that Kafka Connect refuses during a rebalance. */
+    /** Returns the answer; a missing node if it has no body. Repeats a request while the worker is {@link Code#BUSY}. */
     public JsonNode send(String method, String path, @Nullable Object body) {
         return send(method, path, body, REQUEST_TIMEOUT);
     }
 
     /** Sends a request with its own timeout. A byte array is sent as it is, and any other body as JSON. */
     public JsonNode send(String method, String path, @Nullable Object body, Duration timeout) {
-        return answer(exchange(request(method, path, body, timeout).build()));
+        return json(exchange(request(method, path, body, timeout).build()));
     }
 
     /** Returns the answer to a GET of plain text. */
     public String text(String path, Duration timeout) {
-        HttpResponse<String> response = exchange(request("GET", path, null, timeout)
-                .setHeader("Accept", "text/plain, application/json")
-                .build());
-        return response.statusCode() == 200 ? response.body() : answer(response).asText();
+        return exchange(request("GET", path, null, timeout)
+                        .setHeader("Accept", "text/plain, application/json")
+                        .build())
+                .body();
     }
 
     private HttpResponse<String> exchange(HttpRequest request) {
         try {
             for (int attempt = 1; ; attempt++) {
                 HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-                if (!isRebalancing(response) || attempt == REBALANCE_ATTEMPTS_MAX) {
+                if (response.statusCode() / 100 == 2) {
                     return response;
                 }
-                Thread.sleep(REBALANCE_BACKOFF_MS);
+                Problem refusal = refusal(response);
+                if (refusal.code() != Code.BUSY || attempt == BUSY_ATTEMPTS_MAX) {
+                    throw new RestException(response.statusCode(), refusal, null);
+                }
+                Thread.sleep(BUSY_BACKOFF_MS);
             }
         } catch (IOException e) {
             throw ConnectionFailure.of(address, e);
@@ -152,11 +159,6 @@ public final class RestClient {
             Thread.currentThread().interrupt();
             throw new RestException(RestException.NO_ANSWER, "the request to " + address + " was interrupted", e);
         }
-    }
-
-    private static boolean isRebalancing(HttpResponse<String> response) {
-        return (response.statusCode() == 409 && response.body().contains("Cannot complete request"))
-                || (response.statusCode() == 500 && response.body().contains("a rebalance is expected"));
     }
 
     private HttpRequest.Builder request(String method, String path, @Nullable Object body, Duration timeout) {
@@ -180,26 +182,32 @@ public final class RestClient {
                 : HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString());
     }
 
-    private JsonNode answer(HttpResponse<String> response) {
+    private Problem refusal(HttpResponse<String> response) {
         int status = response.statusCode();
         if (status == 401) {
-            throw new RestException(status, address + " " + loginRefusal, null);
+            return Code.ACCESS_DENIED.of("{} {}", address, loginRefusal);
         }
         if (status / 100 == 3) {
-            throw new RestException(
-                    status,
-                    address + " redirects the request, and commands follow no redirect: name the final URL",
-                    null);
+            return Code.OTHER.of(
+                    "{} redirects the request, and commands follow no redirect: name the final URL", address);
         }
-        String foreign = address + " answers with status " + status + ", and not like a Connect worker: check the URL";
+        String message = json(response).path("message").asText(foreign(response));
+        return response.headers()
+                .firstValue(ErrorMapper.PROBLEM)
+                .map(code -> Problem.of(JSON.convertValue(code, Code.class), message))
+                .orElseGet(() -> KafkaConnectErrors.read(status, message));
+    }
+
+    private JsonNode json(HttpResponse<String> response) {
         try {
-            JsonNode body = JSON.readTree(response.body());
-            if (status / 100 != 2) {
-                throw new RestException(status, body.path("message").asText(foreign), null);
-            }
-            return body;
+            return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new RestException(status, foreign, e);
+            throw new RestException(response.statusCode(), foreign(response), e);
         }
+    }
+
+    private String foreign(HttpResponse<String> response) {
+        return address + " answers with status " + response.statusCode()
+                + ", and not like a Connect worker: check the URL";
     }
 }

@@ -1,9 +1,12 @@
 package dev.millrace.cli.client;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.operations.connectors.Traces;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,20 +20,27 @@ import org.jspecify.annotations.Nullable;
 public record Status(String name, String type, Part connector, List<Part> tasks) {
     private static final String JOB = "job";
 
-    /** A task, or without an id the connector itself. */
+    /**
+     * A task, or without an id the connector itself.
+     *
+     * @param problem that of its trouble, from the details of the status
+     */
     public record Part(
             @Nullable Integer id,
             String state,
             @JsonProperty("worker_id") String workerId,
-            @Nullable String trace) {
+            @Nullable String trace,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Problem problem) {
         /** Returns the whole trace, or only its {@link #error}. */
         public List<String> errorLines(boolean whole) {
             return whole && trace != null ? trace.replace("\t", "    ").lines().toList() : List.of(error());
         }
 
-        /** Returns the first line of the trace and its last cause, unless that repeats it. */
+        /** Returns its failure in one line. */
         public String error() {
-            return Traces.cause(Objects.requireNonNullElse(trace, ""));
+            return Traces.cause(Objects.requireNonNullElse(trace, ""), problem);
         }
     }
 
@@ -39,14 +49,19 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
     }
 
     public Status withTraces(UnaryOperator<String> change) {
-        List<Part> changed = parts().stream()
-                .map(part -> new Part(
-                        part.id(),
-                        part.state(),
-                        part.workerId(),
-                        part.trace() == null ? null : change.apply(part.trace())))
-                .toList();
-        return new Status(name, type, changed.get(0), changed.subList(1, changed.size()));
+        return map(part -> part.trace() == null
+                ? part
+                : new Part(part.id(), part.state(), part.workerId(), change.apply(part.trace()), null));
+    }
+
+    public Status withProblems(StatusDetails details) {
+        return map(
+                part -> new Part(part.id(), part.state(), part.workerId(), part.trace(), details.problemOf(part.id())));
+    }
+
+    private Status map(UnaryOperator<Part> change) {
+        return new Status(
+                name, type, change.apply(connector), tasks.stream().map(change).toList());
     }
 
     @JsonIgnore
@@ -72,8 +87,7 @@ public record Status(String name, String type, Part connector, List<Part> tasks)
 
     /** Returns the failed parts, without a connector whose trace only repeats that of a task. */
     public List<Part> failures() {
-        String own = Objects.requireNonNullElse(connector.trace(), "");
-        boolean repeats = tasks.stream().anyMatch(task -> task.trace() != null && own.endsWith(task.trace()));
+        boolean repeats = tasks.stream().anyMatch(task -> Traces.repeats(connector.trace(), task.trace()));
         return (repeats ? tasks : parts())
                 .stream().filter(part -> part.state().equals("FAILED")).toList();
     }

@@ -32,20 +32,32 @@ public final class ErrorLine {
         if (!isUsersToMend(exception)) {
             LOG.error("Unexpected", exception);
         }
+        List<String> lines = lines(exception);
+        lines.forEach(line -> err.println("millrace: " + TerminalText.line(line)));
+        printReadMore(err, lines, problems(exception));
+        err.flush();
+    }
+
+    /** Returns the lines of an exception, without secrets. */
+    public static List<String> lines(Throwable exception) {
         List<String> lines = exception instanceof PipelineException mistakes
                         && mistakes.lines().size() > 1
                 ? mistakes.lines()
                 : List.of(oneLine(exception));
-        lines.forEach(line -> err.println("millrace: " + TerminalText.line(KnownSecrets.OF_PROCESS.hide(line))));
-        printReadMore(
-                err,
-                lines,
-                exception instanceof PipelineException own ? own.problems() : List.of(Problem.from(exception)));
-        err.flush();
+        return lines.stream().map(KnownSecrets.OF_PROCESS::hide).toList();
+    }
+
+    /** Returns the same as values. */
+    public static List<Problem> problems(Throwable exception) {
+        List<Problem> problems =
+                exception instanceof PipelineException own ? own.problems() : List.of(Problem.from(exception));
+        return problems.stream()
+                .map(problem -> problem.hide(KnownSecrets.OF_PROCESS::hide))
+                .toList();
     }
 
     /** Names the manual's sections on the codes and on the lines of errors. Only on a terminal, so that scripts get the error alone. */
-    static void printReadMore(PrintWriter err, List<String> lines, List<Problem> problems) {
+    public static void printReadMore(PrintWriter err, List<String> lines, List<Problem> problems) {
         if (Boolean.getBoolean("millrace.terminal")) {
             Stream<String> ofCodes = problems.stream()
                     .map(Problem::code)

@@ -3,15 +3,18 @@ package dev.millrace.cli.deploy;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.RestException;
 import dev.millrace.connect.deploy.ApplyReport;
+import dev.millrace.connect.deploy.ApplyRequest;
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.job.AbstractJobConnector;
 import dev.millrace.connect.rest.CodeResource;
 import dev.millrace.connect.worker.code.CodeStore;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -66,13 +69,19 @@ final class CodeUpload {
         return new CodeUpload(client, progress, List.copyOf(byDigest.values()));
     }
 
-    /** Returns the report of a dry run without its errors about the code that {@link #send} would supply. */
-    ApplyReport asIfSent(ApplyReport dryRun) {
-        List<Diagnostic> others = dryRun.problems().stream()
-                .filter(problem -> !problem.setting().equals(AbstractJobConnector.CODE)
-                        || missing.stream().noneMatch(artifact -> problem.message()
-                                .contains(CodeStore.missingMessage(artifact.digest()))))
-                .toList();
+    /**
+     * Returns the report of a dry run without its errors about the code that {@link #send} would supply. The worker has accepted
+     * these digests already, so their absence is the only such error.
+     */
+    ApplyReport asIfSent(ApplyRequest request, ApplyReport dryRun) {
+        List<Diagnostic> others = new ArrayList<>(dryRun.problems());
+        for (ApplyRequest.Wanted job : request.connectors()) {
+            List<String> digests = ConnectorDefinition.list(job.config().get(AbstractJobConnector.CODE));
+            if (missing.stream().map(Artifact::digest).anyMatch(digests::contains)) {
+                others.removeIf(found ->
+                        found.connector().equals(job.name()) && found.setting().equals(AbstractJobConnector.CODE));
+            }
+        }
         return dryRun.withProblems(others);
     }
 

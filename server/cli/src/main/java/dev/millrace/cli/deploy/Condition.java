@@ -1,16 +1,16 @@
 package dev.millrace.cli.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.connect.worker.answer.Activity;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,33 +23,27 @@ public record Condition(@Nullable Trouble trouble, List<Warning> warnings) {
     /** @param at milliseconds since 1970; null from a worker of an earlier release */
     public record Warning(@Nullable Long at, String text) {}
 
-    /** Reads the answer of {@code GET /connectors/{name}/status/details}. */
-    public static Condition ofConnector(JsonNode details) {
-        return of(
-                details,
-                Stream.concat(
-                                Stream.of(details.path("connector")),
-                                details.path("tasks").valueStream())
-                        .map(part -> part.path("activity"))
-                        .toList());
+    static Condition of(@Nullable StatusDetails details) {
+        return details == null
+                ? of(Activity.NONE)
+                : of(
+                        details.trouble(),
+                        details.parts().map(StatusDetails.Part::activity).toList());
     }
 
-    static Condition ofActivity(JsonNode activity) {
-        return of(activity, List.of(activity));
+    static Condition of(Activity activity) {
+        return of(activity.trouble(), List.of(activity));
     }
 
-    private static Condition of(JsonNode whole, List<JsonNode> activities) {
+    private static Condition of(@Nullable Trouble trouble, List<Activity> activities) {
         Map<String, Warning> warnings = new LinkedHashMap<>();
-        for (JsonNode activity : activities) {
-            for (int i = 0; i < activity.path("warnings").size(); i++) {
-                JsonNode at = activity.path("warned_at").path(i);
-                String text = activity.path("warnings").path(i).asText();
-                warnings.putIfAbsent(text, new Warning(at.isNumber() ? at.asLong() : null, text));
-            }
+        for (Activity activity : activities) {
+            Iterator<Long> times = activity.warnedAt().iterator();
+            activity.warnings()
+                    .forEach(text ->
+                            warnings.putIfAbsent(text, new Warning(times.hasNext() ? times.next() : null, text)));
         }
-        return new Condition(
-                whole.hasNonNull("trouble") ? RestClient.as(whole.get("trouble"), Trouble.class) : null,
-                List.copyOf(warnings.values()));
+        return new Condition(trouble, List.copyOf(warnings.values()));
     }
 
     /** Returns the state of the connector or job as a whole. */

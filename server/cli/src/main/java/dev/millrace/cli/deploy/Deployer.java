@@ -49,7 +49,7 @@ public final class Deployer {
         }
         CodeUpload upload = CodeUpload.prepare(client, code, progress);
         if (request.has(ApplyRequest.Flag.DRY_RUN)) {
-            return upload.asIfSent(apply(request));
+            return upload.asIfSent(request, apply(request));
         }
         upload.send();
         return apply(request);
@@ -107,10 +107,8 @@ public final class Deployer {
                 // A worker of an earlier release has no console.
                 return hook.addTo(report, Change.Outcome.NOT_APPLIED);
             }
-            List<Diagnostic> problems = new ArrayList<>(report.problems());
-            problems.add(Diagnostic.warning(
-                    "", "the console's queries and the jobs' topics are not stored: " + e.getMessage()));
-            return hook.addTo(report.withProblems(problems), Change.Outcome.UNKNOWN);
+            String warning = "the console's queries and the jobs' topics are not stored: " + e.getMessage();
+            return hook.addTo(report.with(Diagnostic.warning("", warning)), Change.Outcome.UNKNOWN);
         }
     }
 
@@ -135,9 +133,7 @@ public final class Deployer {
         if (!report.failed() || !leavesState || request.discardState()) {
             return report;
         }
-        List<Diagnostic> problems = new ArrayList<>(report.problems());
-        problems.add(Diagnostic.error("", "", "to roll back and leave that state behind, pass --discard-state"));
-        return report.withProblems(problems);
+        return report.with(Diagnostic.error("", "", "to roll back and leave that state behind, pass --discard-state"));
     }
 
     /** @param check tells how to learn the outcome if the answer is lost */

@@ -2,7 +2,6 @@ package dev.millrace.cli.deploy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
@@ -13,6 +12,7 @@ import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.operations.connectors.Health;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,21 +49,19 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
             int failures,
             @Nullable Trouble trouble,
             List<Condition.Warning> warnings,
+            List<Problem> problems,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             MirrorFigures mirror,
 
             Status status) {
 
-        /** @param details the answer of {@code GET /connectors/{name}/status/details} */
-        static Part of(Status status, TargetState target, JsonNode details) {
-            Optional<StatusDetails> figures = details.isMissingNode()
-                    ? Optional.empty()
-                    : Optional.of(RestClient.as(details, StatusDetails.class));
-            Condition condition = Condition.ofConnector(details);
+        static Part of(Status status, TargetState target, @Nullable StatusDetails details) {
+            Optional<StatusDetails> figures = Optional.ofNullable(details);
+            Condition condition = Condition.of(details);
             return new Part(
                     status.name(),
-                    details.path("type").asText(status.type()),
+                    status.type(),
                     target,
                     condition.state(status),
                     figures.map(StatusDetails::records).orElse(0L),
@@ -73,6 +71,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
                     figures.map(StatusDetails::failures).orElse(0),
                     condition.trouble(),
                     condition.warnings(),
+                    figures.stream().flatMap(StatusDetails::presentProblems).toList(),
                     MirrorText.read(details),
                     status);
         }
@@ -105,7 +104,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
         return read(client, connectors.summaries(connectors.names()));
     }
 
-    private static List<Part> read(RestClient client, Map<String, ConnectorSummary> summaries) {
+    public static List<Part> read(RestClient client, Map<String, ConnectorSummary> summaries) {
         var masking = new Masking(client);
         List<Part> parts = new ArrayList<>();
         summaries.forEach((name, summary) -> {

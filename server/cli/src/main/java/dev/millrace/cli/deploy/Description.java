@@ -1,7 +1,5 @@
 package dev.millrace.cli.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.millrace.cli.TextTable;
 import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
@@ -9,7 +7,9 @@ import dev.millrace.cli.client.Status;
 import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.operations.connectors.Traces;
 import dev.millrace.pipeline.job.StateSetting;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +31,7 @@ public record Description(
         @Nullable String deployment,
         Map<String, String> config,
         Status status,
-        @Nullable JsonNode details) {
-
-    private static final String PROCESSING = JobFigures.Phase.PROCESSING.name();
+        @Nullable StatusDetails details) {
 
     public static Description read(RestClient client, String name) {
         var connectors = new Connectors(client);
@@ -42,20 +40,14 @@ public record Description(
         ConnectorSummary summary = connectors.summary(name);
         var worded = WordedStatus.of(client, masking.status(name), summary);
         return new Description(
-                name,
-                summary.state(),
-                summary.deployment(),
-                masking.config(name),
-                worded.status(),
-                worded.details().isMissingNode() ? null : worded.details());
+                name, summary.state(), summary.deployment(), masking.config(name), worded.status(), worded.details());
     }
 
     public List<String> lines(boolean traces) {
         List<String> lines = new ArrayList<>();
         lines.add(name + ": " + status.type() + ", target state " + target
                 + (deployment == null ? "" : ", deployment " + deployment));
-        Trouble trouble =
-                details == null ? null : Condition.ofConnector(details).trouble();
+        Trouble trouble = details == null ? null : details.trouble();
         if (trouble != null) {
             lines.add(trouble.line());
         }
@@ -93,32 +85,35 @@ public record Description(
     }
 
     private String cell(Status.Part part, String column) {
-        JsonNode task = part.id() == null ? MissingNode.getInstance() : detailsOf(part);
-        JsonNode flow = task.path("activity").path("flow");
-        JsonNode job = task.path("activity").path("job");
-        return switch (column) {
-            case "part" -> status.label(part);
-            case "state" ->
-                condition(part).stateOr(state(part, job.path("phase").asText(PROCESSING)));
-            case "worker" -> part.workerId();
-            case "records" -> whole(flow.path("records"));
-            case "per second" -> whole(flow.path("records_per_second"));
-            case "written" -> whole(job.path("produced"));
-            case "failed" -> whole(flow.path("failed_records"));
-            case "lag" -> whole((part.id() == null && details != null ? details : flow).path("lag"));
-            case "last progress" ->
-                task.hasNonNull("ms_since_progress")
-                        ? TimeUnit.MILLISECONDS.toSeconds(
-                                        task.path("ms_since_progress").asLong()) + " s ago"
-                        : "";
-            default -> whole(job.path("dropped").path(column));
-        };
+        Optional<StatusDetails.Part> task = detailsOf(part).filter(own -> own.id() != null);
+        Optional<Activity.Flow> flow = task.map(own -> own.activity().flow());
+        Optional<Activity.Job> job = task.map(own -> own.activity().job());
+        Optional<?> cell =
+                switch (column) {
+                    case "part" -> Optional.of(status.label(part));
+                    case "state" -> Optional.of(condition(part).stateOr(state(part)));
+                    case "worker" -> Optional.of(part.workerId());
+                    case "records" -> flow.map(Activity.Flow::records);
+                    case "per second" -> flow.map(own -> Math.round(own.recordsPerSecond()));
+                    case "written" -> job.map(Activity.Job::produced);
+                    case "late" -> job.map(own -> own.dropped().late());
+                    case "unmatched" -> job.map(own -> own.dropped().unmatched());
+                    case "invalid" -> job.map(own -> own.dropped().invalid());
+                    case "failed" -> flow.map(Activity.Flow::failedRecords);
+                    case "lag" ->
+                        part.id() == null
+                                ? Optional.ofNullable(details).map(StatusDetails::lag)
+                                : flow.map(Activity.Flow::lag);
+                    default -> task.map(StatusDetails.Part::msSinceProgress).map(ms -> ms / 1000 + " s ago");
+                };
+        return cell.map(String::valueOf).orElse("");
     }
 
     /** Adds the phase of a job's instance that runs and does not process yet. */
-    private static String state(Status.Part part, String phase) {
-        return part.state().equals("RUNNING") && !phase.equals(PROCESSING)
-                ? part.state() + " (" + phase.toLowerCase(Locale.ROOT) + ")"
+    private String state(Status.Part part) {
+        Activity.Job job = activity(part).job();
+        return part.state().equals("RUNNING") && job != null && job.phase() != JobFigures.Phase.PROCESSING
+                ? part.state() + " (" + String.valueOf(job.phase()).toLowerCase(Locale.ROOT) + ")"
                 : part.state();
     }
 
@@ -127,52 +122,44 @@ public record Description(
         if (part.trace() != null && status.failures().contains(part)) {
             lines.addAll(part.errorLines(traces));
         }
-        JsonNode activity = detailsOf(part).path("activity");
+        Activity activity = activity(part);
         String previous = "";
-        for (JsonNode failure : activity.path("failures")) {
-            String error = Traces.plain(failure.path("error").asText());
-            lines.add("failed at " + time(failure.path("at")) + " on "
-                    + failure.path("worker_id").asText() + ": " + (error.equals(previous) ? "the same error" : error));
+        for (Activity.Failure failure : activity.failures()) {
+            String error = Traces.cause(failure);
+            lines.add("failed at " + Instant.ofEpochMilli(failure.at()) + " on " + failure.workerId() + ": "
+                    + (error.equals(previous) ? "the same error" : error));
             previous = error;
         }
-        if (activity.hasNonNull("next_restart_at")) {
-            lines.add("next restart at " + time(activity.path("next_restart_at")));
+        if (activity.nextRestartAt() != null) {
+            lines.add("next restart at " + Instant.ofEpochMilli(activity.nextRestartAt()));
         }
-        activity.path("waits_for").forEach(other -> lines.add("starts when " + other.asText() + " has caught up"));
-        activity.path("job")
-                .path("missing_topics")
-                .forEach(topic -> lines.add("waits for the topic " + topic.asText() + ", which does not exist"));
-        if (activity.hasNonNull("blocked_since")) {
-            lines.add("blocked since " + time(activity.path("blocked_since")));
+        activity.waitsFor().forEach(other -> lines.add("starts when " + other + " has caught up"));
+        if (activity.job() != null) {
+            activity.job()
+                    .missingTopics()
+                    .forEach(topic -> lines.add("waits for the topic " + topic + ", which does not exist"));
         }
-        JsonNode lastError = activity.path("flow").path("last_error");
-        if (lastError.isTextual() && !lastError.equals(activity.at("/trouble/cause"))) {
-            lines.add("last failed record: " + Traces.plain(lastError.asText()));
+        if (activity.blockedSince() != null) {
+            lines.add("blocked since " + Instant.ofEpochMilli(activity.blockedSince()));
+        }
+        String lastError = activity.flow().lastError();
+        if (lastError != null
+                && (activity.trouble() == null
+                        || !lastError.equals(activity.trouble().cause()))) {
+            lines.add("last failed record: " + Traces.plain(lastError));
         }
         return lines;
     }
 
     private Condition condition(Status.Part part) {
-        return Condition.ofActivity(detailsOf(part).path("activity"));
+        return Condition.of(activity(part));
     }
 
-    private JsonNode detailsOf(Status.Part part) {
-        JsonNode all = details == null ? MissingNode.getInstance() : details;
-        Integer id = part.id();
-        return id == null
-                ? all.path("connector")
-                : all.path("tasks")
-                        .valueStream()
-                        .filter(task -> task.path("id").asInt() == id)
-                        .findFirst()
-                        .orElse(MissingNode.getInstance());
+    private Activity activity(Status.Part part) {
+        return detailsOf(part).map(StatusDetails.Part::activity).orElse(Activity.NONE);
     }
 
-    private static String whole(JsonNode number) {
-        return number.isNumber() ? Long.toString(Math.round(number.asDouble())) : "";
-    }
-
-    private static Instant time(JsonNode ms) {
-        return Instant.ofEpochMilli(ms.asLong());
+    private Optional<StatusDetails.Part> detailsOf(Status.Part part) {
+        return details == null ? Optional.empty() : details.part(part.id());
     }
 }

@@ -78,8 +78,9 @@ final class KafkaCluster implements ConnectCluster, StepwiseCluster {
             if (e.status() == RestException.NO_ANSWER) {
                 throw e;
             }
-            String cause = String.valueOf(e.getMessage()).replaceFirst("(?s), available connectors are: .*", "");
-            return List.of(Diagnostic.error(name, "connector.class", masking.hide(cause, config)));
+
+            return List.of(Diagnostic.error(
+                    name, "connector.class", masking.hide(e.problem().toString(), config)));
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.millrace.cli.deploy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.millrace.cli.TextTable;
-import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.progress.Figures;
 import dev.millrace.connect.health.MirrorFigures;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +13,13 @@ final class MirrorText {
 
     private MirrorText() {}
 
-    /** Reads the answer of {@code GET /connectors/{name}/status/details}. Returns null for another connector. */
-    static @Nullable MirrorFigures read(@Nullable JsonNode details) {
-        JsonNode mirror = details == null ? null : details.findValue("mirror");
-        return mirror == null ? null : RestClient.as(mirror, MirrorFigures.class);
+    /** Returns null for another connector. */
+    static @Nullable MirrorFigures read(@Nullable StatusDetails details) {
+        return Stream.ofNullable(details)
+                .flatMap(StatusDetails::parts)
+                .flatMap(part -> Stream.ofNullable(part.activity().mirror()))
+                .findFirst()
+                .orElse(null);
     }
 
     static List<String> lines(String name, @Nullable MirrorFigures mirror) {

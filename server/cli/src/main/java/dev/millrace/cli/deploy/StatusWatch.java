@@ -5,6 +5,7 @@ import dev.millrace.cli.client.Connectors;
 import dev.millrace.cli.client.RestClient;
 import dev.millrace.cli.client.Status;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Waits until connectors have reached their target states or have failed. */
 public record StatusWatch(RestClient client, Duration timeout, Duration settle, Consumer<String> progress) {
@@ -21,6 +23,10 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
 
     /** The last status of a connector, and whether it has reached its target state. */
     public record Observed(Status status, TargetState target, boolean reached) {
+        public Stream<Problem> problems() {
+            return status.failures().stream().flatMap(part -> Stream.ofNullable(part.problem()));
+        }
+
         public List<String> lines() {
             List<String> lines = new ArrayList<>();
             lines.add(status.name() + ": " + status.connector().state() + ", " + status.taskNoun() + "s: "

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** The REST calls for the offsets of one connector. */
 public final class OffsetClient implements OffsetAccess {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
-    private static final int ATTEMPTS_MAX = 30;
-    private static final long BACKOFF_MS = 500;
 
     private final RestClient client;
     private final String name;
@@ -113,23 +111,11 @@ public final class OffsetClient implements OffsetAccess {
         client.send("DELETE", own("saved-offsets") + "/" + number, null);
     }
 
-    /** Repeats a refused request, since tasks may need a moment to end after the status says STOPPED. */
     @Override
-    public String write(List<OffsetEntry> offsets) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return client.send("PATCH", RestClient.path("connectors", name, "offsets"), Map.of("offsets", offsets))
-                        .path("message")
-                        .asText();
-            } catch (RestException e) {
-                if (attempt == ATTEMPTS_MAX
-                        || !String.valueOf(e.getMessage())
-                                .matches("(?s).*(stopped completely|in the STOPPED state).*")) {
-                    throw e;
-                }
-                Thread.sleep(BACKOFF_MS);
-            }
-        }
+    public String write(List<OffsetEntry> offsets) {
+        return client.send("PATCH", RestClient.path("connectors", name, "offsets"), Map.of("offsets", offsets))
+                .path("message")
+                .asText();
     }
 
     @Override

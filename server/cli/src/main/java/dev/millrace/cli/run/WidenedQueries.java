@@ -78,7 +78,7 @@ record WidenedQueries(PipelinePart part, MillraceServer server, CountDownLatch s
         if (report == null) {
             throw new PipelineException(String.valueOf(state.error()).lines().toList());
         }
-        report.summary().stream().filter(line -> line.startsWith("warning: ")).forEach(console::line);
+        report.warnings().forEach(warning -> console.line("warning: " + warning));
         return report.figures().get("jobs") instanceof Collection<?> jobs ? jobs : List.of();
     }
 

@@ -42,12 +42,18 @@ record ArgumentWords(Path file, GeneratedPipeline pipeline, String sourceArgumen
     private String word(Term term, boolean isOfSink) {
         return switch (term.kind()) {
             case KEY -> key(term, isOfSink);
-            case ROW -> term.text().replace("row of " + pipeline.sourceName() + ".", "row of table ");
+            case TOPIC -> table(term.name());
             case SET_ASIDE -> pipeline.onlyReads() ? "--from-config " + term.name() + "=" + term.value() : inFile(term);
             case TOLERANCE, SIZE_LIMIT -> inFile(term);
             case FILE_ADVICE -> "";
             default -> term.text();
         };
+    }
+
+    /** The topic of a database's table begins with the name of the generated source. */
+    private String table(String topic) {
+        String prefix = pipeline.sourceName() + ".";
+        return topic.startsWith(prefix) ? "table " + topic.substring(prefix.length()) : topic;
     }
 
     private String key(Term key, boolean isOfSink) {

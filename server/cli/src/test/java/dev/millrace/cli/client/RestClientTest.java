@@ -14,10 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs against a server that answers with the status in the path. */
 class RestClientTest {
@@ -96,5 +99,29 @@ class RestClientTest {
             assertThat(operations.lastVerification("shop")).isEmpty();
             server.removeContext(context);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BUSY, any words, 2",
+        ", its tasks haven't stopped completely yet, 2",
+        "OTHER, stopped completely, 1",
+        "OF_A_LATER_RELEASE, any words, 1"
+    })
+    void repeats_a_request_by_the_code_and_by_the_words_only_without_one(String code, String message, int requests) {
+        var seen = new AtomicInteger();
+        server.createContext("/offsets", exchange -> {
+            try (exchange) {
+                boolean isFirst = seen.incrementAndGet() == 1;
+                if (isFirst && code != null) {
+                    exchange.getResponseHeaders().add("Millrace-Problem", code);
+                }
+                exchange.sendResponseHeaders(isFirst ? 500 : 404, 0);
+                exchange.getResponseBody().write(("{\"message\":\"" + message + "\"}").getBytes(UTF_8));
+            }
+        });
+
+        assertThatThrownBy(() -> new RestClient(address, login).get("/offsets")).hasMessage(message);
+        assertThat(seen).hasValue(requests);
     }
 }

@@ -7,6 +7,7 @@ import dev.millrace.cli.client.Status;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.worker.answer.Activity;
 import dev.millrace.connect.worker.answer.JobFigures;
+import dev.millrace.connect.worker.answer.StatusDetails;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,17 +18,24 @@ class DescriptionTest {
         var status = new Status(
                 "shop-sales",
                 "job",
-                new Status.Part(null, "RUNNING", "a:1", null),
-                List.of(new Status.Part(0, "RUNNING", "b:1", null)));
-        Map<String, ?> activity = Map.of("flow", new Activity.Flow(100, 20, 4, 5L, null, null), "job", job);
-        Map<String, ?> details = Map.of("lag", 5, "tasks", List.of(Map.of("id", 0, "activity", activity)));
+                new Status.Part(null, "RUNNING", "a:1", null, null),
+                List.of(new Status.Part(0, "RUNNING", "b:1", null, null)));
+        Map<String, ?> activity =
+                Map.of("flow", new Activity.Flow(100, 20, 4, 5L, null, null), "job", job, "failures", List.of());
+        Map<String, ?> details = Map.of(
+                "lag",
+                5,
+                "connector",
+                Map.of("activity", Activity.NONE),
+                "tasks",
+                List.of(Map.of("id", 0, "activity", activity)));
         return new Description(
                         "shop-sales",
                         TargetState.RUNNING,
                         null,
                         Map.of(),
                         status,
-                        new ObjectMapper().valueToTree(details))
+                        new ObjectMapper().convertValue(details, StatusDetails.class))
                 .lines(false).stream()
                         .map(line -> line.strip().replaceAll(" {2,}", "|"))
                         .toList();

@@ -14,8 +14,8 @@ class SettlingTest {
         return new Status(
                 "a",
                 "sink",
-                new Status.Part(null, "RUNNING", "w", null),
-                List.of(new Status.Part(0, state, "w", null)));
+                new Status.Part(null, "RUNNING", "w", null, null),
+                List.of(new Status.Part(0, state, "w", null, null)));
     }
 
     @Test

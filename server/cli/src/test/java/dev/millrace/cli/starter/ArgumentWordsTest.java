@@ -41,6 +41,10 @@ class ArgumentWordsTest {
                 Arguments.of(
                         SOURCE.apply(Code.OTHER.of("set {field.a b.type=decimal(2)}")),
                         "set --from-config 'field.a b.type'='decimal(2)'"),
+                Arguments.of(
+                        SOURCE.apply(Code.BAD_ROW.of(
+                                "{}: 'row of source.x'", Term.of(Term.Kind.ROW, "record from {}", "source.orders"))),
+                        "row of table orders: 'row of source.x'"),
                 Arguments.of(SINK.apply(Code.OTHER.of("{start-again}")), "start again with --fresh"),
                 Arguments.of(
                         Code.OTHER.of("can't read sources.csv for this table: gone"),

@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.WithoutMessages;
 import dev.millrace.operations.connectors.Health;
 import dev.millrace.pipeline.deployed.Wiring;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param plugin the simple name of the connector's or the job's class
  * @param group its consumer group; null for a source
  * @param workers the worker of each task
+ * @param codes of its present problems
  * @param mirror null unless it is one
  */
 public record Part(
@@ -30,6 +32,7 @@ public record Part(
         Throughput throughput,
         List<String> workers,
         List<String> warnings,
+        List<Code> codes,
         @Nullable MirrorFigures mirror,
         @JsonIgnore Wiring wiring) {
 
@@ -51,6 +54,7 @@ public record Part(
                 throughput.withoutMessage(),
                 workers,
                 WithoutMessages.texts(warnings).stream().distinct().toList(),
+                codes,
                 mirror,
                 wiring);
     }

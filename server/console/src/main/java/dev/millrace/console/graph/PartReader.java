@@ -4,7 +4,6 @@ import dev.millrace.connect.deploy.Deployment;
 import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.worker.RunningWorker;
 import dev.millrace.connect.worker.answer.ConnectorType;
-import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.operations.cluster.groups.GroupSummary;
@@ -13,6 +12,7 @@ import dev.millrace.pipeline.deployed.DeployedPart;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.pipeline.job.JobConfig;
 import dev.millrace.pipeline.plan.Outline;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +51,9 @@ record PartReader(
                 id -> group == null ? Set.of() : group.topics().keySet());
         ConnectorType type = deployed.type();
         StatusDetails plain = worker.statuses().details(plan, type);
-        Messages wording =
-                wordings.getOrDefault(plan.name(), ShortFormWords.UNCHANGED).messages(plain.problems());
-        StatusDetails details = wording.of(plain);
+        StatusDetails details = wordings.getOrDefault(plan.name(), ShortFormWords.UNCHANGED)
+                .messages(plain.problems())
+                .of(plain);
         Throughput throughput = Throughput.of(details);
         String className = config.getOrDefault(
                 type == ConnectorType.JOB ? JobConfig.CLASS : ConnectorDefinition.CONNECTOR_CLASS, "");
@@ -65,7 +65,7 @@ record PartReader(
                         ? "SQL"
                         : className.substring(className.lastIndexOf('.') + 1).strip(),
                 deployed.group(),
-                Health.of(plan.target(), wording.of(worker.statuses().status(plan, type)), details, this::label),
+                Health.of(plan.target(), worker.statuses().status(plan, type), details, this::label),
                 throughput.lag() == null && group != null ? throughput.withLag(group.lag()) : throughput,
                 details.tasks().stream().map(StatusDetails.Part::workerId).toList(),
                 details.parts()
@@ -73,6 +73,7 @@ record PartReader(
                         .distinct()
                         .limit(WARNINGS_MAX)
                         .toList(),
+                details.presentProblems().map(Problem::code).distinct().toList(),
                 worker.statuses().mirror(plan.name()),
                 deployed.wiring());
     }

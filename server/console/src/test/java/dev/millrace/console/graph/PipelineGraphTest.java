@@ -31,7 +31,18 @@ class PipelineGraphTest {
     private void add(String name, ConnectorType type, State state, Wiring wiring) {
         var throughput = new Throughput(0, partRate, null, 0, null);
         parts.add(new Part(
-                name, name, type, "", null, new Health(state, null), throughput, List.of(), List.of(), null, wiring));
+                name,
+                name,
+                type,
+                "",
+                null,
+                new Health(state, null),
+                throughput,
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                wiring));
         parts.sort(Part.ORDER);
     }
 

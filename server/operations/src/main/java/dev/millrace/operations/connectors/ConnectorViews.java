@@ -85,7 +85,7 @@ public final class ConnectorViews {
                 worker.targetState(name),
                 ConfigSecrets.of(worker).masked(config),
                 parts,
-                Failure.in(shown.status()),
+                Failure.in(shown.status(), details),
                 PastFailure.in(parts),
                 topics);
     }
@@ -95,7 +95,7 @@ public final class ConnectorViews {
                 words.getOrDefault(details.name(), ShortFormWords.UNCHANGED).messages(details.problems());
         ConnectorStatus status = worker.status(details.name());
         return ConnectorRecords.showsMessages(caller, worker, details.name(), details.type())
-                ? new Shown(wording.of(status), wording.of(details))
+                ? new Shown(status, wording.of(details))
                 : new Shown(WithoutMessages.of(status), WithoutMessages.of(details));
     }
 

@@ -69,7 +69,7 @@ public record Health(
         Trouble trouble = details.trouble();
         Long since = trouble == null ? null : trouble.since();
         Stream<Health> failures = Stream.concat(
-                Failure.in(status).stream().map(failure -> failed(failure.cause(), since)),
+                Failure.in(status, details).stream().map(failure -> failed(failure.cause(), since)),
                 Stream.ofNullable(trouble)
                         .map(own -> new Health(State.valueOf(own.state().name()), own.cause(), since)));
         Stream<Health> others = target == TargetState.PAUSED

@@ -17,8 +17,8 @@ public record PastFailure(@Nullable Integer task, long timeMs, String worker, St
     static List<PastFailure> in(List<StatusDetails.Part> parts) {
         return parts.stream()
                 .flatMap(part -> part.activity().failures().stream()
-                        .map(failure -> new PastFailure(
-                                part.id(), failure.at(), failure.workerId(), Traces.plain(failure.error()))))
+                        .map(failure ->
+                                new PastFailure(part.id(), failure.at(), failure.workerId(), Traces.cause(failure))))
                 .sorted(Comparator.comparingLong(PastFailure::timeMs).reversed())
                 .limit(SHOWN_MAX)
                 .toList();

@@ -26,7 +26,7 @@ public interface OffsetAccess {
     void forget(int number);
 
     /** Writes offsets, and returns the worker's message. */
-    String write(List<OffsetEntry> offsets) throws InterruptedException;
+    String write(List<OffsetEntry> offsets);
 
     /** Returns whether a failure of {@link #write} is the worker's own answer. Otherwise the worker may still write. */
     boolean isAnswer(RuntimeException failure);

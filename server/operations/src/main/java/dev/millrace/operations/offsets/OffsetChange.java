@@ -2,6 +2,8 @@ package dev.millrace.operations.offsets;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.worker.RequestRefusedException;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,7 @@ public final class OffsetChange {
         moves = present.movesTo(target.offsets(present));
     }
 
-    private void write() throws InterruptedException {
+    private void write() {
         Integer saved = connector.save(previous());
         String undo = saved == null
                 ? "Kafka Connect keeps no history; to undo, pass this to offsets set --file: "
@@ -85,8 +87,7 @@ public final class OffsetChange {
             inDoubt = false;
         } catch (RuntimeException e) {
             // After a timeout, the worker may still write.
-            boolean ended = connector.isAnswer(e)
-                    && !String.valueOf(e.getMessage()).matches("(?is).*(timed out|not answer|no answer).*");
+            boolean ended = connector.isAnswer(e) && RequestRefusedException.codeOf(e) != Code.STALLED;
             if (ended && connector.read(null).movesTo(previous()).isEmpty()) {
                 inDoubt = false;
                 notes.remove(undo);

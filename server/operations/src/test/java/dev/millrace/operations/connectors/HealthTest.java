@@ -10,6 +10,7 @@ import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.answer.RunState;
 import dev.millrace.connect.worker.answer.StatusDetails;
 import dev.millrace.operations.connectors.Health.State;
+import dev.millrace.rows.contract.problem.Code;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -77,5 +78,13 @@ class HealthTest {
                 .isEqualTo(new Health(State.RETRYING, "refused", 7L));
         assertThat(health(TargetState.RUNNING, task(RunState.RUNNING, null)).state())
                 .isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void a_failure_with_terms_is_told_by_its_problem_and_not_by_its_trace() {
+        var trouble = new Trouble(Trouble.State.FAILED, Code.MISSING_TABLE.of("no table: set {table:}"), 7);
+
+        assertThat(health(TargetState.RUNNING, task(RunState.FAILED, trouble)))
+                .isEqualTo(new Health(State.FAILED, "no table: set table:", 7L));
     }
 }

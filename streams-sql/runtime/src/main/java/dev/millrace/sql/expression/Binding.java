@@ -157,8 +157,7 @@ final class Binding {
             String subject = call.function().equals("cast")
                     ? "a value that is cast to " + type
                     : "an argument of " + call.function();
-            return new UnfitValueException(
-                    subject + " " + wrong.reason() + (wrong.reason().contains(": ") ? "" : REMEDY));
+            return new UnfitValueException(subject + " " + wrong.reason() + (wrong.hasRemedy() ? "" : REMEDY));
         }
         return new UnfitValueException("the result of " + call.function() + " is out of range for " + type
                 + ": use a wider type, or guard the call with CASE");

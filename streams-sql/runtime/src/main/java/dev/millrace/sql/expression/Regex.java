@@ -175,7 +175,7 @@ final class Regex {
             case "lower" -> ignoresCase ? LETTERS : "\\p{Ll}";
             case "punct" -> "\\pP\\pS";
             case "xdigit", "ascii", "blank" -> "[:" + name + ":]";
-            default -> throw new ValueException("has an unsupported class of characters: list them");
+            default -> throw new ValueException("has an unsupported class of characters").withRemedy("list them");
         };
     }
 

@@ -12,10 +12,12 @@ import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.cli.deploy.Description;
 import dev.millrace.cli.deploy.Selection;
-import dev.millrace.cli.deploy.WordedStatus;
+import dev.millrace.connect.worker.answer.StatusDetails;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace describe}: shows one connector in detail, or the parts of a deployment. */
@@ -44,13 +46,24 @@ public final class DescribeCommand extends RestCommand {
         }
         if (deployment.isPresent()) {
             DeploymentDescription parts = DeploymentDescription.read(client, deployment.get());
-            return withNotes(client, deployment.get(), parts, parts.lines(invocation.has("trace")));
+            return withNotes(
+                    client,
+                    deployment.get(),
+                    parts,
+                    parts.lines(invocation.has("trace")),
+                    parts.parts().stream().flatMap(part -> part.problems().stream()));
         }
         Description description = Description.read(client, invocation.requiredArgument("NAME"));
-        return withNotes(client, description.name(), description, description.lines(invocation.has("trace")));
+        return withNotes(
+                client,
+                description.name(),
+                description,
+                description.lines(invocation.has("trace")),
+                Stream.ofNullable(description.details()).flatMap(StatusDetails::problems));
     }
 
-    private static Result withNotes(RestClient client, String name, Object description, List<String> text) {
+    private static Result withNotes(
+            RestClient client, String name, Object description, List<String> text, Stream<Problem> problems) {
         ObjectMapper mapper = new ObjectMapper();
         ObjectNode json = mapper.valueToTree(description);
         List<String> lines = new ArrayList<>(text);
@@ -65,6 +78,6 @@ public final class DescribeCommand extends RestCommand {
                     json.put("notifyWarning", warning);
                     lines.addAll(List.of("", "warning: " + warning));
                 });
-        return new Result(json, lines, 0, WordedStatus.problems(json).toList());
+        return new Result(json, lines, 0, problems.toList());
     }
 }

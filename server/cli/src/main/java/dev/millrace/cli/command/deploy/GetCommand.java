@@ -9,11 +9,13 @@ import dev.millrace.cli.command.RestCommand;
 import dev.millrace.cli.command.Result;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.cli.deploy.Condition;
-import dev.millrace.cli.deploy.Masking;
-import dev.millrace.cli.deploy.WordedStatus;
+import dev.millrace.cli.deploy.DeploymentDescription;
+import dev.millrace.connect.deploy.ConnectorSummary;
 import dev.millrace.connect.health.Trouble;
+import dev.millrace.rows.contract.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.cli.Options;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,8 @@ public final class GetCommand extends RestCommand {
             @Nullable String deployment,
             List<Status.Part> tasks,
             @Nullable Trouble trouble,
-            List<Condition.Warning> warnings) {}
+            List<Condition.Warning> warnings,
+            List<Problem> problems) {}
 
     public GetCommand() {
         super(
@@ -49,42 +52,38 @@ public final class GetCommand extends RestCommand {
 
     @Override
     protected Result run(Invocation invocation, RestClient client) throws UsageException {
-        var masking = new Masking(client);
+        Map<String, ConnectorSummary> selected = SelectionOptions.select(invocation, client);
+        List<DeploymentDescription.Part> parts = DeploymentDescription.read(client, selected);
 
         List<Row> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         var table = new TextTable(List.of("name", "type", "state", "tasks", "deployment"));
-        SelectionOptions.select(invocation, client).forEach((name, membership) -> {
-            var worded = WordedStatus.of(client, masking.status(name), membership);
-            Status status = worded.status();
-            var condition = Condition.ofConnector(worded.details());
-            String state = condition.state(status);
+        for (DeploymentDescription.Part part : parts) {
+            String name = part.name();
+            String deployment = Objects.requireNonNull(selected.get(name)).deployment();
             rows.add(new Row(
                     name,
-                    status.type(),
-                    state,
-                    membership.deployment(),
-                    status.tasks(),
-                    condition.trouble(),
-                    condition.warnings()));
-            condition.lines().forEach(line -> notes.add(name + ": " + line));
+                    part.type(),
+                    part.state(),
+                    deployment,
+                    part.status().tasks(),
+                    part.trouble(),
+                    part.warnings(),
+                    part.problems()));
+            new Condition(part.trouble(), part.warnings()).lines().forEach(line -> notes.add(name + ": " + line));
             table.add(List.of(
-                    name,
-                    status.type(),
-                    state,
-                    status.taskStates(),
-                    Objects.requireNonNullElse(membership.deployment(), "")));
-        });
+                    name, part.type(), part.state(), part.status().taskStates(), Objects.toString(deployment, "")));
+        }
         List<String> lines = new ArrayList<>(table.render().lines().toList());
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);
         }
-        boolean hasTrouble = rows.stream()
-                .anyMatch(row -> row.trouble() != null || row.state().equals(Trouble.State.FAILED.name()));
+        boolean hasTrouble = parts.stream().anyMatch(DeploymentDescription.Part::hasTrouble);
         return new Result(
                 rows,
                 rows.isEmpty() ? List.of("no connectors") : lines,
-                hasTrouble && invocation.has("exit-code") ? STATUS_TROUBLE : 0);
+                hasTrouble && invocation.has("exit-code") ? STATUS_TROUBLE : 0,
+                parts.stream().flatMap(part -> part.problems().stream()).toList());
     }
 }

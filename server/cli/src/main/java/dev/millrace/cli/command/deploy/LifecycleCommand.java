@@ -73,6 +73,7 @@ abstract class LifecycleCommand extends RestCommand {
         return new Result(
                 new Json(targets.keySet(), errors, observed),
                 lines.isEmpty() ? List.of("no connectors") : lines,
-                errors.isEmpty() && observed.stream().allMatch(StatusWatch.Observed::reached) ? 0 : 1);
+                errors.isEmpty() && observed.stream().allMatch(StatusWatch.Observed::reached) ? 0 : 1,
+                observed.stream().flatMap(StatusWatch.Observed::problems).toList());
     }
 }

@@ -17,7 +17,6 @@ import dev.millrace.pipeline.declaration.DeclaredConnector;
 import dev.millrace.pipeline.operate.OperationReport;
 import dev.millrace.pipeline.operate.OperationRequest;
 import dev.millrace.rows.contract.problem.Code;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -82,15 +81,12 @@ record Recomputing(String whole, List<DeclaredConnector> declared, Rollout rollo
         }
         ApplyReport applied = rollout.send(false);
         if (applied.failed()) {
-            List<Diagnostic> problems = new ArrayList<>(applied.problems());
-            problems.add(Diagnostic.error(
-                    "",
-                    "",
+            String error =
                     "the old results are cleared, and their parts stopped: repeat this command, or use millrace recompute "
-                            + name + " for the deployed code"));
-            return RolloutResult.of(applied.withProblems(problems), false, declared, watch);
+                            + name + " for the deployed code";
+            return RolloutResult.of(applied.with(Diagnostic.error("", "", error)), false, declared, watch);
         }
-        cleared.summary().stream().filter(line -> line.startsWith("warning: ")).forEach(invocation::progress);
+        cleared.warnings().forEach(warning -> invocation.progress("warning: " + warning));
         OperationReport computed =
                 call.agreed(new OperationRequest(OperationRequest.Action.RECOMPUTE, name, List.of(), false));
         return RolloutResult.of(resumed(applied, client), false, declared, watch, computed);

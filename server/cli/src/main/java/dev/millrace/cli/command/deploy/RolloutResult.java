@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the connectors of a rollout, and makes the command's result. */
@@ -71,7 +72,10 @@ final class RolloutResult {
                 new Json(dryRun, report.changes(), report.topics(), report.repairs(), findings, observed, recomputed),
                 lines,
                 reached && problems.stream().noneMatch(Diagnostic::blocks) ? 0 : 1,
-                findings.stream().map(Finding::problem).toList());
+                Stream.concat(
+                                findings.stream().map(Finding::problem),
+                                observed.stream().flatMap(StatusWatch.Observed::problems))
+                        .toList());
     }
 
     /** Includes unchanged connectors, so that a repeated apply does not pass while one is failed. */

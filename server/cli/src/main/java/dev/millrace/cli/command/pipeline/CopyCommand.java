@@ -92,6 +92,15 @@ public final class CopyCommand extends Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, IOException, InterruptedException {
+        try {
+            return planAndCopy(invocation);
+        } catch (RuntimeException e) {
+            RunCommand.printFailure(e, invocation);
+            throw e;
+        }
+    }
+
+    private static int planAndCopy(Invocation invocation) throws UsageException, IOException, InterruptedException {
         boolean json = invocation.wantsJson();
         GeneratedPipeline pipeline = pipeline(invocation);
         DataOptions.text(invocation, "parallel").ifPresent(pipeline::setParallelism);

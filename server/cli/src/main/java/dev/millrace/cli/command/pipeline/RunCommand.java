@@ -36,6 +36,9 @@ public final class RunCommand extends Command {
 
     private static final long SUMMARY_WAIT_S = 5;
 
+    /** The JSON form of a run that an error has ended. Its first fields are those of a {@link RunReport}. */
+    record Failed(boolean through, boolean failed, List<String> errors, List<Problem> problems) {}
+
     public RunCommand() {
         super(
                 "run",
@@ -85,7 +88,21 @@ public final class RunCommand extends Command {
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException, JsonProcessingException {
-        return run(options(invocation), RunReport::lines, UnaryOperator.identity(), RunStep.NONE, invocation);
+        try {
+            return run(options(invocation), RunReport::lines, UnaryOperator.identity(), RunStep.NONE, invocation);
+        } catch (RuntimeException e) {
+            printFailure(e, invocation);
+            throw e;
+        }
+    }
+
+    /** Prints an error in place of the summary, if that is JSON. */
+    static void printFailure(RuntimeException error, Invocation invocation)
+            throws UsageException, JsonProcessingException {
+        if (invocation.wantsJson()) {
+            var failed = new Failed(false, true, ErrorLine.lines(error), ErrorLine.problems(error));
+            invocation.out().println(TerminalText.line(new ObjectMapper().writeValueAsString(failed)));
+        }
     }
 
     /** Runs a pipeline, prints its summary, and returns the exit status. */
@@ -133,6 +150,7 @@ public final class RunCommand extends Command {
                 if (!run.keepsServer()) {
                     throw e;
                 }
+                printFailure(e, invocation);
                 ErrorLine.print(invocation.err(), e); // Before the wait, which is the time to look for the cause.
                 return 1;
             } finally {
@@ -160,6 +178,10 @@ public final class RunCommand extends Command {
         }
         out.flush();
         report.errors().forEach(error -> ErrorLine.print(invocation.err(), new UserError(error)));
+        List<Problem> warnings = report.parts().stream()
+                .flatMap(part -> part.problems().stream())
+                .toList();
+        ErrorLine.printReadMore(invocation.err(), List.of(), warnings);
     }
 
     private static RunOptions options(Invocation invocation) throws UsageException {

@@ -20,6 +20,6 @@ export { ConnectorHistory, NodeHistory } from './history.js';
 export { Icon } from './icon.js';
 export { PageHeader, Section, Tabs } from './page.js';
 export { LocalTable, PagedTable } from './paged-table.js';
-export { Empty, ErrorNotice, Failure, isRefusal, Loaded, Loading, Needs, NotFound, Notice, Progress } from './states.js';
+export { CodeHelp, Empty, ErrorNotice, Failure, isRefusal, Loaded, Loading, Needs, NotFound, Notice, Progress } from './states.js';
 export { figure, Table } from './table.js';
 export { toast } from './toast.js';

@@ -117,6 +117,17 @@ export function Notice({ tone = 'info', failure, children }) {
 }
 
 /**
+ * Links the manual's sections on the codes of problems.
+ * @param {{codes: string[]}} props
+ */
+export function CodeHelp({ codes }) {
+  const explained = [...new Set(codes)].filter(code => code !== 'OTHER');
+  return explained.length > 0 && html`
+    <p class="muted small">Help explains ${explained.map((code, i) => html`${i > 0 && ', '}<a
+      href="help/problems.html#${code.toLowerCase()}" target="_blank">${code}</a>`)}.</p>`;
+}
+
+/**
  * Draws the data of a poll, or its loading or error state. Stale data stays, below a notice.
  * @template T
  * @param {{poll: import('../lib/poll.js').Poll<T>, children: (data: T) => Children}} props

@@ -2,7 +2,11 @@ package dev.millrace.operations.records.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.millrace.rows.Causes;
 import dev.millrace.rows.ValueException;
+import dev.millrace.schemas.client.BadRecordException;
+import dev.millrace.schemas.client.RegistryRefusedException;
+import dev.millrace.schemas.client.RegistryUnavailableException;
 import dev.millrace.schemas.client.Rule;
 import dev.millrace.schemas.client.SchemaName;
 import dev.millrace.schemas.client.StoredSchema;
@@ -58,7 +62,7 @@ final class PayloadDecoder {
         } catch (ValueException e) {
             return unreadable(bytes, "the " + part + " " + e.reason());
         } catch (ConnectException e) {
-            return unreadable(bytes, withoutTopic(topic, e));
+            return unreadable(bytes, reason(e));
         }
     }
 
@@ -153,7 +157,7 @@ final class PayloadDecoder {
         try {
             return new Decoded(Format.AVRO, avro().toConnectData(topic, headers, bytes), bytes, start, null);
         } catch (RetriableException e) {
-            types.onOutage(topic, part, name, withoutTopic(topic, e));
+            types.onOutage(topic, part, name, reason(e));
             throw e;
         }
     }
@@ -176,7 +180,7 @@ final class PayloadDecoder {
             return envelope(topic, bytes);
         } catch (DataException e) {
             Decoded whole = json(topic, headers, bytes, 0, Format.JSON);
-            return hasFieldsOfEnvelope(whole) ? whole.because(withoutTopic(topic, e)) : whole;
+            return hasFieldsOfEnvelope(whole) ? whole.because(reason(e)) : whole;
         }
     }
 
@@ -213,7 +217,15 @@ final class PayloadDecoder {
         return header == null ? null : header.value();
     }
 
-    static String withoutTopic(String topic, RuntimeException error) {
-        return String.valueOf(error.getMessage()).replace("Topic " + topic + ": ", "");
+    /** Returns the reason of a converter's error. Its message also names the topic, which the user sees anyway. */
+    static String reason(ConnectException error) {
+        if (error.getCause() instanceof BadRecordException bad) {
+            return bad.problem();
+        }
+        Throwable ofRegistry = Causes.of(error)
+                .filter(cause ->
+                        cause instanceof RegistryRefusedException || cause instanceof RegistryUnavailableException)
+                .reduce(error, (outer, inner) -> inner);
+        return String.valueOf(ofRegistry.getMessage());
     }
 }

@@ -85,7 +85,7 @@ final class PayloadEncoder {
                     format,
                     e.getCause() instanceof Problem.Carrier cause
                             ? cause.problem().toString()
-                            : PayloadDecoder.withoutTopic(topic, e));
+                            : PayloadDecoder.reason(e));
         }
     }
 

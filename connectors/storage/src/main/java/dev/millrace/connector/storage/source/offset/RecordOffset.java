@@ -1,6 +1,7 @@
 package dev.millrace.connector.storage.source.offset;
 
 import dev.millrace.connector.storage.store.FileLook;
+import dev.millrace.rows.contract.problem.RowPlace;
 import java.util.AbstractMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The source offset of one record. Creates its entries only on demand: a runtime stores the offset of the last record and drops
  * thousands of others. Immutable. Any thread.
  */
-public final class RecordOffset extends AbstractMap<String, Object> {
+public final class RecordOffset extends AbstractMap<String, Object> implements RowPlace {
 
     private final FileLook file;
     private final FilePosition position;
@@ -63,9 +64,14 @@ public final class RecordOffset extends AbstractMap<String, Object> {
         return offset.entrySet();
     }
 
-    /** Returns the place of the row, for the messages of a runtime about its record. */
+    @Override
+    public String place() {
+        return file.path() + ":" + line;
+    }
+
+    /** Kafka Connect prints this in its messages about a record. */
     @Override
     public String toString() {
-        return file.path() + ":" + line;
+        return place();
     }
 }

@@ -1,5 +1,5 @@
 import {
-  ActionButton, api, breakable, Code, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
+  ActionButton, api, breakable, Code, CodeHelp, command, ConnectorHistory, format, href, html, Notice, path, Section, Status, Table, Tile, Tiles,
 } from '../../ui/index.js';
 import { mirrorFigures, MirrorTables } from './mirror.js';
 import { troubleText } from './shared.js';
@@ -100,8 +100,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ...activity.flow.last_error && state !== 'FAILED' && activity.flow.last_error !== activity.trouble?.cause
       ? [{ origin: `${labelOf(id, nouns)}, last error of a record or write`, text: activity.flow.last_error }] : [],
   ]);
-  const codes = [...new Set(parts.flatMap(({ activity }) => [activity.trouble?.problem ?? [], activity.problems].flat()).map(({ code }) => code))]
-    .filter(code => code !== 'OTHER');
+  const codes = parts.flatMap(({ activity }) => [activity.trouble?.problem ?? [], activity.problems].flat()).map(({ code }) => code);
   const recent = pastFailures.map(({ task, timeMs, worker, error }) =>
     ({ origin: `${format.time(timeMs)}, ${labelOf(task, nouns).toLowerCase()} on ${worker}`, text: error }));
   const used = topics.length > 0 && html`
@@ -115,9 +114,7 @@ export function Overview({ details: { row, parts, failures, pastFailures, topics
     ${failures.length === 0 && row.error && html`<${Notice} tone="warn" failure=${row.error}><strong>${troubleText(row)}:</strong> ${row.error}<//>`}
     ${warnings.length > 0 && html`
       <${Notice} tone="warn">${warnings.map(({ origin, text }) => html`<p><strong>${origin}:</strong> ${text}</p>`)}<//>`}
-    ${codes.length > 0 && html`
-      <p class="muted small">Help explains ${codes.map((code, i) => html`${i > 0 && ', '}<a
-        href="help/problems.html#${code.toLowerCase()}" target="_blank">${code}</a>`)}.</p>`}
+    <${CodeHelp} codes=${codes} />
     <${Tiles}>
       <${Tile} label="Rate" value=${format.rate(row.rate)} />
       ${(sink || job) && html`<${Tile} label="Lag" value=${format.number(row.lag)} />`}

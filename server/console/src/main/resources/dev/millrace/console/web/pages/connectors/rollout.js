@@ -1,15 +1,16 @@
-import { ActionDialog, html, Loading, messageOf, Notice, toast, usePoll } from '../../ui/index.js';
+import { ActionDialog, CodeHelp, html, Loading, messageOf, Notice, toast, usePoll } from '../../ui/index.js';
 import { ChangeView } from './diff.js';
 
-/** @typedef {{connector: string, setting: string, severity: string, message: string}} Problem */
+/** @typedef {{connector: string, setting: string, severity: string, message: string, problem: {code: string, text: {terms: {name: string}[]}}}} Problem */
 /** @typedef {{changes: import('./diff.js').Change[], problems: Problem[]}} Report the answer of the routes below /deploy */
 
 /** @param {Problem} problem */
 const isError = problem => problem.severity === 'ERROR';
 
 /** @param {Problem} problem */
-function describe({ connector, setting, message }) {
-  return [connector, message.includes(setting) ? '' : setting, message].filter(Boolean).join(': ');
+function describe({ connector, setting, message, problem }) {
+  const namesSetting = problem.text.terms.some(term => term.name === setting);
+  return [connector, namesSetting ? '' : setting, message].filter(Boolean).join(': ');
 }
 
 /**
@@ -44,6 +45,7 @@ export function RolloutDialog({ send, options = [], onApplied, children, ...acti
       ${loading && html`<${Loading} label="Comparing and validating…" />`}
       ${error && html`<${Notice} tone="bad">${messageOf(error)}<//>`}
       ${problems.map(problem => html`<${Notice} tone=${isError(problem) ? 'bad' : 'warn'}>${describe(problem)}<//>`)}
+      <${CodeHelp} codes=${problems.map(({ problem }) => problem.code)} />
       ${changes.map(change => html`<${ChangeView} change=${change} />`)}
       ${plan && !changes.length && !problems.some(isError) && html`<${Notice}>Nothing differs from the present settings.<//>`}
       ${children}

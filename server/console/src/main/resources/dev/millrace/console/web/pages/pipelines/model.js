@@ -11,6 +11,7 @@ import { format, href } from '../../ui/index.js';
  * @property {{records: number, recordsPerSecond: number, lag: number | null, failedRecords: number, lastError: string | null}} throughput
  * @property {string[]} workers
  * @property {string[]} warnings
+ * @property {string[]} codes of its problems
  * @property {import('../connectors/mirror.js').Mirror | null} mirror
  */
 

@@ -1,6 +1,6 @@
 import { ConnectorHistory } from '../../ui/history.js';
 import {
-  Badge, Button, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
+  Badge, Button, CodeHelp, Empty, format, href, html, Notice, Properties, SelectField, setQuery, Status, useEffect, useQuery, useRef,
 } from '../../ui/index.js';
 import { mirrorFigures, phaseCounts } from '../connectors/mirror.js';
 import { pluginLabel, troubleText } from '../connectors/shared.js';
@@ -89,6 +89,7 @@ function PartPanel({ part, pipeline: { topics, local } }) {
       ${health.cause && html`<${Notice} tone=${toneOf(health.state)}>${health.since !== null && `${troubleText(health)}: `}${health.cause}<//>`}
       ${throughput.lastError && !health.cause && html`<${Notice} tone="warn">Last error: ${throughput.lastError}<//>`}
       ${part.warnings.map(warning => html`<${Notice} tone="warn">${warning}<//>`)}
+      <${CodeHelp} codes=${part.codes} />
       <${Records} figures=${figures} choices=${[...passing, ...at('rejecters', 'set aside in')]} />
       <${ConnectorHistory} key=${name} name=${name} height=${110} />
     <//>`;

@@ -1,5 +1,6 @@
 import {
-  Button, Empty, format, href, html, loadStyles, missingRole, navigate, Notice, PageHeader, SearchBox, setQuery, Status, Tabs, useApi, useQuery,
+  Button, CodeHelp, Empty, format, href, html, loadStyles, missingRole, navigate, Notice, PageHeader, SearchBox, setQuery, Status, Tabs,
+  useApi, useQuery,
 } from '../../ui/index.js';
 import { Actions } from '../connectors/actions.js';
 import { History } from '../connectors/history.js';
@@ -26,6 +27,7 @@ function Troubles({ summary: { troubles, states } }) {
           ${health.since !== null && html`<span class="muted"> Since ${format.time(health.since)}.</span>`}
         </p>`)}
       ${more > 0 && html`<p class="muted">and ${format.count(more, 'more part')}</p>`}
+      <${CodeHelp} codes=${troubles.flatMap(part => part.codes)} />
     <//>`;
 }
 
