@@ -2,14 +2,21 @@ package dev.millrace.connect.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.millrace.connect.json.WrittenSchemas.Prepared;
+import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.json.Envelopes;
 import dev.millrace.rows.json.Envelopes.Payload;
+import dev.millrace.rows.json.JsonEncoder;
 import dev.millrace.rows.json.JsonInput;
 import dev.millrace.rows.json.JsonOutput;
 import dev.millrace.rows.json.SchemaCache;
 import dev.millrace.rows.json.SchemaHeader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
@@ -42,6 +49,7 @@ public final class ExactJsonConverter extends JsonConverter {
     private Envelopes<Plan> envelopes;
     private SchemaCache<Plan> headerSchemas;
     private JsonOutput output;
+    private ValueEncoders defaultEncoders;
     private WrittenSchemas writtenSchemas;
 
     /** The schema of all records, from {@code schema.content}. Records that are read then have no envelope. */
@@ -67,7 +75,9 @@ public final class ExactJsonConverter extends JsonConverter {
 
     @Override
     public void configure(Map<String, ?> settings) {
-        super.configure(settings);
+        Map<String, Object> uncached = new HashMap<>(settings);
+        uncached.put(JsonConverterConfig.SCHEMAS_CACHE_SIZE_CONFIG, 0); // That cache misses the changes of a builder.
+        super.configure(uncached);
         var config = new JsonConverterConfig(settings);
         schemasEnabled = config.schemasEnabled();
         Object header = settings.get(SCHEMA_HEADER);
@@ -83,16 +93,18 @@ public final class ExactJsonConverter extends JsonConverter {
         var encoders = new ValueEncoders(place, config.decimalFormat(), defaults);
         var quietDefaults = new NullDefaults(config.replaceNullWithDefault(), true);
         var schemaReader = new SchemaReader(decoders, quietDefaults);
-        var schemaWriter = new SchemaWriter(place, config.decimalFormat(), quietDefaults);
+        defaultEncoders = new ValueEncoders(
+                new Place("default in the " + place.part() + "'s schema"), config.decimalFormat(), quietDefaults);
+        output = new JsonOutput(schemasEnabled ? JsonText.ENVELOPED : JsonText.RECORDS);
         schemaless = decoders.plan(null);
         envelopes = new Envelopes<>(schemaReader::plan, config.schemaCacheSize());
         headerSchemas = new SchemaCache<>(schemaReader::plan, config.schemaCacheSize());
         writtenSchemas = new WrittenSchemas(
                 encoders,
-                schemasEnabled || writesHeader ? schemaWriter : null,
+                schemasEnabled || writesHeader ? this::schemaText : schema -> "",
                 schemasEnabled,
                 config.schemaCacheSize());
-        output = new JsonOutput(schemasEnabled ? JsonText.ENVELOPED : JsonText.RECORDS);
+
         byte[] content = config.schemaContent();
         try {
             fixedPlan = content == null || !schemasEnabled ? null : schemaReader.plan(content);
@@ -146,6 +158,37 @@ public final class ExactJsonConverter extends JsonConverter {
             throw place.notJson(e);
         } catch (StackOverflowError e) {
             throw place.tooDeep();
+        }
+    }
+
+    private String schemaText(@Nullable Schema schema) {
+        try {
+            return schema == null
+                    ? "null"
+                    : text((tree, json) -> LenientJson.JSON.writeValue(json, tree), asJsonSchema(schema));
+        } catch (StackOverflowError e) {
+            throw new DataException("The " + place.part()
+                    + "'s schema cannot be written as JSON: it contains itself, or has too many levels");
+        }
+    }
+
+    /** Returns Kafka's notation of a schema or of a part of it, with a default that is written as exactly as a payload. */
+    @Override
+    public @Nullable ObjectNode asJsonSchema(@Nullable Schema schema) {
+        if (schema == null || schema.defaultValue() == null) {
+            return super.asJsonSchema(schema);
+        }
+        String fallback = text(defaultEncoders.of(schema, new IdentityHashMap<>()), schema.defaultValue());
+        return super.asJsonSchema(ConnectTypes.copy(schema, schema.isOptional(), null, schema.parameters()))
+                .putRawValue("default", new RawValue(fallback));
+    }
+
+    private String text(JsonEncoder encoder, @Nullable Object value) {
+        try {
+            return new String(
+                    output.write(null, encoder, value, defaultEncoders.place()::unwritable), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw place.notJson(e);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.cache.Cache;
 import org.apache.kafka.common.cache.LRUCache;
 import org.apache.kafka.common.cache.SynchronizedCache;
@@ -79,14 +80,15 @@ final class WrittenSchemas {
     }
 
     private final ValueEncoders encoders;
-    private final @Nullable SchemaWriter writer;
+    private final Function<@Nullable Schema, String> writer;
     private final boolean enveloped;
     private final Cache<Schema, Prepared> cache;
     private final Prepared schemaless;
     private volatile Prepared last;
 
-    /** @param writer null for records without a schema */
-    WrittenSchemas(ValueEncoders encoders, @Nullable SchemaWriter writer, boolean enveloped, int schemasMax) {
+    /** @param writer returns the schema as records carry it */
+    WrittenSchemas(
+            ValueEncoders encoders, Function<@Nullable Schema, String> writer, boolean enveloped, int schemasMax) {
         this.encoders = encoders;
         this.writer = writer;
         this.enveloped = enveloped;
@@ -112,6 +114,6 @@ final class WrittenSchemas {
     }
 
     private Prepared prepare(@Nullable Schema schema) {
-        return new Prepared(schema, encoders, writer == null ? "" : writer.text(schema), enveloped);
+        return new Prepared(schema, encoders, writer.apply(schema), enveloped);
     }
 }
