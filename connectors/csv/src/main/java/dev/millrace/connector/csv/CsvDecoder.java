@@ -5,7 +5,7 @@ import dev.millrace.connector.csv.sink.CsvSinkFormat;
 import dev.millrace.connector.csv.sink.CsvSinkFormat.Layout;
 import dev.millrace.connector.csv.sink.row.RowFormat;
 import dev.millrace.connector.csv.sink.row.RowPrinter;
-import dev.millrace.connector.csv.source.row.CsvRow;
+import dev.millrace.connector.csv.source.row.RowCells;
 import dev.millrace.connector.csv.source.row.RowParser;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.storage.sink.FileLayout;
@@ -104,17 +104,8 @@ final class CsvDecoder implements RowDecoder {
                 ? mark.length
                 : 0;
         var reader = new RowReader(file.from(start), dialect, BUFFER_BYTES, ROW_BYTES_MAX, start, 0);
-        CsvRow first = sink.hasHeader() ? reader.next(true) : null;
-        if (first instanceof CsvRow.Malformed) {
-            throw new IOException("the header is malformed");
-        }
-        Layout layout = first instanceof CsvRow.Parsed header
-                ? sink.layout(
-                        line(header.text()),
-                        ColumnNames.of(Arrays.asList(header.columns())).names())
-                : (Layout) expected;
+        Layout layout = sink.hasHeader() && reader.advance(true) ? ofHeader(reader) : (Layout) expected;
         return new Rows() {
-            private String text = "";
 
             @Override
             public FileLayout layout() {
@@ -123,24 +114,33 @@ final class CsvDecoder implements RowDecoder {
 
             @Override
             public @Nullable Cells next() throws IOException, ValueException {
-                CsvRow row = reader.next(false);
-                if (row == null && reader.next(true) != null) {
-                    throw new ValueException("is cut off before its line end");
+                if (!reader.advance(false)) {
+                    if (reader.advance(true)) {
+                        throw new ValueException("is cut off before its line end");
+                    }
+                    return null;
                 }
-                if (row instanceof CsvRow.Parsed parsed) {
-                    text = parsed.text();
-                    return named(parsed.columns(), layout);
-                }
-                if (row != null) {
+                RowCells cells = reader.cells();
+                if (cells == null) {
                     throw new ValueException("is no CSV in " + format.charset());
                 }
-                return null;
+                return named(cells.texts(), layout);
             }
 
             @Override
             public byte[] encoded() {
-                return line(text);
+                return line(reader.text());
             }
         };
+    }
+
+    private Layout ofHeader(RowReader reader) throws IOException {
+        RowCells names = reader.cells();
+        if (names == null) {
+            throw new IOException("the header is malformed");
+        }
+        return sink.layout(
+                line(reader.text()),
+                ColumnNames.of(Arrays.asList(names.texts())).names());
     }
 }

@@ -1,7 +1,6 @@
 package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.source.row.ColumnWarnings;
-import dev.millrace.connector.csv.source.row.CsvRow;
 import dev.millrace.connector.csv.source.row.RowCells;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.RowShape;
@@ -63,7 +62,7 @@ public final class CsvRows implements RowCursor {
     public Struct value() throws MalformedRowException {
         RowCells cells = reader.cells();
         if (cells == null) {
-            throw new MalformedRowException(((CsvRow.Malformed) reader.row()).reason());
+            throw new MalformedRowException(reader.problem());
         }
         try {
             return shape.value(cells, warnings);
@@ -111,7 +110,7 @@ public final class CsvRows implements RowCursor {
 
     @Override
     public String text() {
-        return reader.row().text();
+        return reader.text();
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.millrace.connector.csv.source;
 
 import dev.millrace.connector.csv.format.CsvDialect;
 import dev.millrace.connector.csv.source.config.CsvSourceConfig;
-import dev.millrace.connector.csv.source.row.CsvRow;
+import dev.millrace.connector.csv.source.row.RowCells;
 import dev.millrace.connector.csv.source.row.RowReader;
 import dev.millrace.connector.csv.source.row.RowShape;
 import dev.millrace.connector.csv.source.row.TableSearch;
@@ -80,26 +80,26 @@ record FileHeader(
         long linesBefore = reader.linesBefore();
         ColumnNames columns;
         if (config.header().needsFirstRow()) {
-            CsvRow first = reader.next(endIsFinal);
-            if (first == null) {
+            if (!reader.advance(endIsFinal)) {
                 return null;
             }
-            if (!(first instanceof CsvRow.Parsed parsed)) {
+            RowCells first = reader.cells();
+            if (first == null) {
                 throw Code.BAD_ROW.error(
                         "{}:{}: the header can't be read: {}; see the csv.* settings",
                         path,
-                        first.line(),
-                        ((CsvRow.Malformed) first).reason());
+                        reader.line(),
+                        reader.problem());
             }
-            if (parsed.columns().length > COLUMNS_MAX) {
+            if (first.count() > COLUMNS_MAX) {
                 throw Code.BAD_ROW.error(
                         "{}:{}: the first row has more than {} columns; check the file's line ends and {csv.separator.char}",
                         path,
-                        first.line(),
+                        reader.line(),
                         COLUMNS_MAX);
             }
-            boolean isHeader = config.header().isHeader(parsed.columns());
-            columns = config.header().names(parsed.columns(), isHeader);
+            boolean isHeader = config.header().isHeader(first.texts());
+            columns = config.header().names(first.texts(), isHeader);
             if (isHeader) {
                 offset = reader.offset();
                 linesBefore = reader.linesBefore();

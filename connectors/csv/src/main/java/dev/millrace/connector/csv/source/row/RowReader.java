@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.zip.CRC32C;
@@ -39,8 +40,8 @@ public final class RowReader {
     /** Whether the dialect splits rows by the rules of RFC 4180. */
     private final boolean isStandard;
 
-    /** The current row; null while that is only in {@link #cells}. */
-    private @Nullable CsvRow parsed;
+    /** Null unless the current row is malformed. */
+    private @Nullable Text problem;
 
     /**
      * Creates a reader.
@@ -73,16 +74,10 @@ public final class RowReader {
     }
 
     /**
-     * Returns the next row.
+     * Moves to the next row. Returns false when there is no complete row now.
      *
      * @param endIsFinal whether the channel's end ends the last row; otherwise an unfinished row waits for more bytes
-     * @return null when there is no complete row now
      */
-    public @Nullable CsvRow next(boolean endIsFinal) throws IOException {
-        return advance(endIsFinal) ? row() : null;
-    }
-
-    /** Moves to the row that {@link #next} would return, and makes no object for a plain one. Returns false when there is none. */
     public boolean advance(boolean endIsFinal) throws IOException {
         if (!scanner.next(endIsFinal)) {
             return false;
@@ -109,17 +104,17 @@ public final class RowReader {
     /** Takes the scanner's row as the current one. */
     private void enter() {
         boolean isPlain = isStandard && scanner.hasPlainCells() && (isAscii() || text().indexOf(REPLACEMENT) < 0);
-        parsed = isPlain ? null : parse();
+        problem = isPlain ? null : parse();
     }
 
-    /** Returns the current row. */
-    public CsvRow row() {
-        return parsed != null ? parsed : new CsvRow.Parsed(scanner.offset(), scanner.line(), text(), cells.texts());
+    /** Returns the reason why the current row has no {@link #cells}. */
+    public Text problem() {
+        return Objects.requireNonNull(problem);
     }
 
     /** Returns the cells of the current row, which are valid until the reader moves; null for a malformed row. */
     public @Nullable RowCells cells() {
-        return parsed instanceof CsvRow.Malformed ? null : cells;
+        return problem != null ? null : cells;
     }
 
     /** Returns the first line of the current row, counted from 1. */
@@ -141,28 +136,27 @@ public final class RowReader {
         return bits >= 0;
     }
 
-    private CsvRow parse() {
+    /** Sets the cells of a row that is not plain, or returns the reason why it has none. */
+    private @Nullable Text parse() {
+        if (scanner.problem() != null) {
+            return scanner.problem();
+        }
         String text = text();
-        Text problem = scanner.problem();
-        if (problem == null && !dialect.replacesBadBytes() && !isEncoded(text)) {
-            problem = BadBytes.problem(scanner.array(), scanner.start(), scanner.length(), dialect.charset());
+        if (!dialect.replacesBadBytes() && !isEncoded(text)) {
+            return BadBytes.problem(scanner.array(), scanner.start(), scanner.length(), dialect.charset());
         }
-        if (problem == null) {
-            try {
-                String[] columns = parser.parse(text);
-                if (keepsCarriageReturn && scanner.endsWithCarriageReturn()) {
-                    int last = columns.length - 1;
-                    columns[last] = (columns[last] == null ? "" : columns[last]) + '\r';
-                }
-                cells.set(columns);
-                return new CsvRow.Parsed(scanner.offset(), scanner.line(), text, columns);
-            } catch (MalformedRowException e) {
-                problem = Text.of(e);
-                scanner.cutToFirstLine();
-                text = text();
+        try {
+            String[] columns = parser.parse(text);
+            if (keepsCarriageReturn && scanner.endsWithCarriageReturn()) {
+                int last = columns.length - 1;
+                columns[last] = (columns[last] == null ? "" : columns[last]) + '\r';
             }
+            cells.set(columns);
+            return null;
+        } catch (MalformedRowException e) {
+            scanner.cutToFirstLine();
+            return Text.of(e);
         }
-        return new CsvRow.Malformed(scanner.offset(), scanner.line(), text, problem);
     }
 
     /** Skips one physical line. Returns false when there is no complete line now. */
@@ -197,7 +191,8 @@ public final class RowReader {
         return scanner.linesBefore();
     }
 
-    private String text() {
+    /** Returns the current row without its line end. Invalid bytes are replaced, and a line that is too long is cut. */
+    public String text() {
         return new String(scanner.array(), scanner.start(), scanner.length(), charset);
     }
 

@@ -13,10 +13,6 @@ import java.util.Set;
  */
 record SampleRow(long line, String[] columns) {
 
-    static SampleRow of(CsvRow row) {
-        return new SampleRow(row.line(), row instanceof CsvRow.Parsed parsed ? parsed.columns() : new String[0]);
-    }
-
     /** How many columns are left without the empty ones at the end. */
     int filledLength() {
         int length = columns.length;

@@ -124,9 +124,7 @@ public record TableSearch(
     }
 
     private TableReading read(char separator, byte[] sample, boolean endIsFinal, int above) {
-        List<SampleRow> rows = rows(separator, sample, endIsFinal, above, ROWS_MAX).stream()
-                .map(SampleRow::of)
-                .toList();
+        List<SampleRow> rows = rows(separator, sample, endIsFinal, above);
         int header = looksForTitles() ? TitleSearch.headerIndex(separator, rows) : 0;
         int columnCount = givenColumnCount > 0 || rows.isEmpty()
                 ? givenColumnCount
@@ -135,7 +133,7 @@ public record TableSearch(
         return new TableReading(separator, rows, header, columnCount, rows.subList(firstValue, rows.size()));
     }
 
-    private List<CsvRow> rows(char separator, byte[] sample, boolean endIsFinal, int above, int rowsMax) {
+    private List<SampleRow> rows(char separator, byte[] sample, boolean endIsFinal, int above) {
         CsvDialect lenient = new CsvDialect(
                 separator,
                 dialect.quote(),
@@ -147,17 +145,16 @@ public record TableSearch(
                         : Set.of(CsvDialect.Leniency.REPLACE_BAD_BYTES));
         RowReader reader = new RowReader(
                 Channels.newChannel(new ByteArrayInputStream(sample)), lenient, sample.length, SAMPLE_BYTES_MAX, 0, 0);
-        List<CsvRow> rows = new ArrayList<>();
+        List<SampleRow> rows = new ArrayList<>();
         try {
             for (int i = 0; i < above; i++) {
                 if (!reader.skipLine(endIsFinal)) {
                     return rows;
                 }
             }
-            for (CsvRow row = reader.next(endIsFinal);
-                    row != null && rows.size() < rowsMax;
-                    row = reader.next(endIsFinal)) {
-                rows.add(row);
+            while (rows.size() < ROWS_MAX && reader.advance(endIsFinal)) {
+                RowCells cells = reader.cells();
+                rows.add(new SampleRow(reader.line(), cells == null ? new String[0] : cells.texts()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("reading memory can't fail", e);

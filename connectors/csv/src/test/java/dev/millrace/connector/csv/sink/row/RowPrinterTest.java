@@ -70,7 +70,7 @@ class RowPrinterTest {
 
     @Test
     void writes_a_struct() throws BadRowException {
-        assertThat(print(new RecordColumns(List.of("value"), List.of(), false), record(order())))
+        assertThat(print(new RecordColumns(List.of("value"), List.of(), false, List.of()), record(order())))
                 .isEqualTo("""
                         id,price,weight,note,day,time,at,raw,address
                         -7,-12.50,15000000000,,1970-01-01,01:00:00,2024-03-01T11:00:00+01:00,AQI=,\
@@ -80,7 +80,7 @@ class RowPrinterTest {
 
     @Test
     void gives_nested_fields_columns_of_their_own() throws BadRowException {
-        RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true);
+        RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true, List.of());
         assertThat(print(columns, record(order()))).contains("raw,address.city,address.lines\n");
         assertThat(print(columns, record(order().put("address", null)))).endsWith(",AQI=,,\n");
     }
@@ -90,7 +90,8 @@ class RowPrinterTest {
         RecordColumns columns = new RecordColumns(
                 List.of("key", "offset", "value", "timestamp", "headers.trace", "headers", "topic", "partition"),
                 List.of("address.city", "id", "missing"),
-                false);
+                false,
+                List.of());
         assertThat(print(columns, record(order()))).isEqualTo("""
                 key,offset,address.city,id,missing,timestamp,headers.trace,headers,topic,partition
                 k,42,Köln,-7,,2024-03-01T11:00:00+01:00,t1,"{""trace"":""t1"",""n"":[1,2]}",orders,3
@@ -99,7 +100,7 @@ class RowPrinterTest {
 
     @Test
     void makes_names_distinct() throws BadRowException {
-        RecordColumns columns = new RecordColumns(List.of("offset", "value"), List.of(), false);
+        RecordColumns columns = new RecordColumns(List.of("offset", "value"), List.of(), false, List.of());
         assertThat(print(columns, record(Map.of("offset.x", 1)))).isEqualTo("offset,offset.x\n42,1\n");
         assertThat(print(columns, record(Map.of("offset", 1)))).isEqualTo("offset,offset_2\n42,1\n");
         assertThat(cells("a", "b")).isEqualTo("a,b\n");
@@ -176,7 +177,7 @@ class RowPrinterTest {
                 {"born": 7441, "at": 1709287200123456, "moment": 1709287200123456, "wait": 7200000000,
                  "amount": -12.5, "raw": "+w=="}""");
 
-        assertThat(print(new RecordColumns(List.of("value"), List.of(), true), record(value)))
+        assertThat(print(new RecordColumns(List.of("value"), List.of(), true, List.of()), record(value)))
                 .isEqualTo("""
                 born,at,moment,wait,amount,none,raw
                 1990-05-17,2024-03-01T10:00:00.123456,2024-03-01T11:00:00.123456+01:00,PT2H,-12.5,,+w==
@@ -193,7 +194,7 @@ class RowPrinterTest {
 
     @Test
     void refuses_two_fields_for_one_column() {
-        RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true);
+        RecordColumns columns = new RecordColumns(List.of("value"), List.of(), true, List.of());
 
         assertThatThrownBy(() -> print(columns, record(Map.of("a.b", 1, "a", Map.of("b", 2)))))
                 .hasMessageStartingWith("field a.b has the same column as another field");

@@ -46,7 +46,7 @@ final class Chunks implements ReadableByteChannel {
 
     static List<CsvRow> rest(RowReader reader) throws java.io.IOException {
         List<CsvRow> rows = new ArrayList<>();
-        for (CsvRow row = reader.next(true); row != null; row = reader.next(true)) {
+        for (CsvRow row = CsvRow.next(reader, true); row != null; row = CsvRow.next(reader, true)) {
             rows.add(row);
         }
         return rows;

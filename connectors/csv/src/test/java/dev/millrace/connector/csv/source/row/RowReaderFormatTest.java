@@ -61,22 +61,22 @@ class RowReaderFormatTest {
         @Test
         void ignores_empty_lines_but_counts_them() throws IOException {
             RowReader reader = reader("\n\na\n\n\nb");
-            assertThat(reader.next(true))
+            assertThat(CsvRow.next(reader, true))
                     .extracting(CsvRow::line, CsvRow::offset)
                     .containsExactly(3L, 2L);
-            assertThat(reader.next(true))
+            assertThat(CsvRow.next(reader, true))
                     .extracting(CsvRow::line, CsvRow::offset)
                     .containsExactly(6L, 6L);
-            assertThat(reader.next(true)).isNull();
+            assertThat(CsvRow.next(reader, true)).isNull();
         }
 
         @Test
         void counts_positions_in_bytes_and_lines_as_they_stand_in_the_file() throws IOException {
             RowReader reader = reader("ä,\"1\r\n2\"\r\n😀,x\r\n");
-            reader.next(true);
+            CsvRow.next(reader, true);
             assertThat(reader.offset()).isEqualTo("ä,\"1\r\n2\"\r\n".getBytes(UTF_8).length);
             assertThat(reader.linesBefore()).isEqualTo(2);
-            reader.next(true);
+            CsvRow.next(reader, true);
             assertThat(reader.offset()).isEqualTo("ä,\"1\r\n2\"\r\n😀,x\r\n".getBytes(UTF_8).length);
             assertThat(reader.linesBefore()).isEqualTo(3);
         }
@@ -138,7 +138,7 @@ class RowReaderFormatTest {
         @Test
         void gives_up_no_more_than_one_line_for_a_quote_that_is_never_closed() throws IOException {
             RowReader reader = reader("\"a,b\nc,d\ne,f");
-            assertThat(reader.next(true))
+            assertThat(CsvRow.next(reader, true))
                     .isEqualTo(new CsvRow.Malformed(
                             0, 1, "\"a,b", Text.of("the file ends inside a quoted or escaped column")));
             assertThat(reader.linesBefore()).isEqualTo(1);
@@ -229,21 +229,21 @@ class RowReaderFormatTest {
         void waits_for_the_end_of_a_row() throws IOException {
             Chunks chunks = Chunks.of("a,b\nc,\"d");
             RowReader reader = reader(chunks, CsvDialect.RFC_4180);
-            assertThat(reader.next(false)).isNotNull();
-            assertThat(reader.next(false)).isNull();
+            assertThat(CsvRow.next(reader, false)).isNotNull();
+            assertThat(CsvRow.next(reader, false)).isNull();
             assertThat(reader.offset()).isEqualTo(4);
             chunks.append("\ne\"\n");
-            assertThat(((CsvRow.Parsed) reader.next(false)).columns()).containsExactly("c", "d\ne");
-            assertThat(reader.next(false)).isNull();
+            assertThat(((CsvRow.Parsed) CsvRow.next(reader, false)).columns()).containsExactly("c", "d\ne");
+            assertThat(CsvRow.next(reader, false)).isNull();
         }
 
         @Test
         void waits_to_see_whether_a_line_feed_follows_a_carriage_return() throws IOException {
             Chunks chunks = Chunks.of("a\r");
             RowReader reader = reader(chunks, CsvDialect.RFC_4180);
-            assertThat(reader.next(false)).isNull();
+            assertThat(CsvRow.next(reader, false)).isNull();
             chunks.append("\nb\n");
-            assertThat(reader.next(false)).isNotNull();
+            assertThat(CsvRow.next(reader, false)).isNotNull();
             assertThat(reader.offset()).isEqualTo(3);
             assertThat(reader.linesBefore()).isEqualTo(1);
         }
@@ -252,10 +252,10 @@ class RowReaderFormatTest {
         void waits_for_the_end_of_a_line_that_is_too_long_already() throws IOException {
             Chunks chunks = Chunks.of("x".repeat(3 * ROW_MAX));
             RowReader reader = reader(chunks, CsvDialect.RFC_4180);
-            assertThat(reader.next(false)).isNull();
+            assertThat(CsvRow.next(reader, false)).isNull();
             chunks.append("x\ny\n");
-            assertThat(reader.next(false)).isInstanceOf(CsvRow.Malformed.class);
-            assertThat(((CsvRow.Parsed) reader.next(false)).columns()).containsExactly("y");
+            assertThat(CsvRow.next(reader, false)).isInstanceOf(CsvRow.Malformed.class);
+            assertThat(((CsvRow.Parsed) CsvRow.next(reader, false)).columns()).containsExactly("y");
         }
     }
 

@@ -79,7 +79,7 @@ class RowReaderPropertyTest {
         while (reader.advance(true)) {
             RowCells cells = reader.cells();
             if (cells != null) {
-                assertThat(cells.texts()).isEqualTo(commons.parse(reader.row().text()));
+                assertThat(cells.texts()).isEqualTo(commons.parse(reader.text()));
             }
         }
     }
@@ -114,7 +114,7 @@ class RowReaderPropertyTest {
         for (CsvRow row : Chunks.rest(whole)) {
             if (isWanted.test(row.offset())) {
                 assertThat(ranges.advance(true, isWanted)).isTrue();
-                assertThat(described(ranges.row())).isEqualTo(described(row));
+                assertThat(described(CsvRow.of(ranges))).isEqualTo(described(row));
             }
         }
 
@@ -169,7 +169,7 @@ class RowReaderPropertyTest {
                 .toList();
         RowReader reader = reader(text, portion);
         for (int read = 0; read < whole.size(); read++) {
-            reader.next(true);
+            CsvRow.next(reader, true);
             int offset = (int) reader.offset();
             Chunks left = new Chunks(Arrays.copyOfRange(bytes, offset, bytes.length), portion);
             RowReader resumed = new RowReader(left, CsvDialect.RFC_4180, 1, ROW_MAX, offset, reader.linesBefore());
@@ -188,7 +188,7 @@ class RowReaderPropertyTest {
         List<String> rows = new ArrayList<>();
         for (int i = 0; i < bytes.length; i++) {
             file.append(bytes[i]);
-            for (CsvRow row = reader.next(false); row != null; row = reader.next(false)) {
+            for (CsvRow row = CsvRow.next(reader, false); row != null; row = CsvRow.next(reader, false)) {
                 rows.add(described(row));
             }
         }

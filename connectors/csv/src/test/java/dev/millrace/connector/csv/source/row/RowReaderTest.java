@@ -64,8 +64,8 @@ class RowReaderTest {
         @Test
         void count_as_lines() throws IOException {
             RowReader reader = reader(CsvDialect.RFC_4180, "a\n \n,\nb\n".getBytes(UTF_8), 1);
-            reader.next(true);
-            assertThat(reader.next(true))
+            CsvRow.next(reader, true);
+            assertThat(CsvRow.next(reader, true))
                     .extracting(CsvRow::line, CsvRow::offset)
                     .containsExactly(4L, 6L);
         }
@@ -143,7 +143,7 @@ class RowReaderTest {
             List<CsvRow> whole = Chunks.rest(reader(dialect, bytes, 5));
             RowReader reader = reader(dialect, bytes, 5);
             for (int read = 1; read <= whole.size(); read++) {
-                reader.next(true);
+                CsvRow.next(reader, true);
                 int offset = (int) reader.offset();
                 Chunks left = new Chunks(Arrays.copyOfRange(bytes, offset, bytes.length), 7);
                 RowReader resumed = new RowReader(left, dialect, 9, ROW_MAX, offset, reader.linesBefore());
@@ -163,7 +163,7 @@ class RowReaderTest {
             int rows = 0;
             for (byte one : bytes) {
                 chunks.append(one);
-                for (CsvRow row = reader.next(false); row != null; row = reader.next(false)) {
+                for (CsvRow row = CsvRow.next(reader, false); row != null; row = CsvRow.next(reader, false)) {
                     assertThat(row.text()).isEqualTo(rows++ == 0 ? "a" : "😀");
                 }
             }

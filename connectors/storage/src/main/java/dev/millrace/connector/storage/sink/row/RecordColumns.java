@@ -45,13 +45,9 @@ public final class RecordColumns {
      * @param partNames in the order of the columns
      * @param valueFields the fields of the value to write, in order; empty for all
      * @param flattens whether nested fields have columns of their own, such as {@code address.city}
+     * @param leftOut the fields that get no column
      * @throws IllegalArgumentException for an unknown part
      */
-    public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens) {
-        this(partNames, valueFields, flattens, List.of());
-    }
-
-    /** @param leftOut the fields that get no column */
     public RecordColumns(List<String> partNames, List<String> valueFields, boolean flattens, List<String> leftOut) {
         this.leftOut = leftOut;
         this.valueFields = valueFields.stream().distinct().toList();
@@ -95,7 +91,7 @@ public final class RecordColumns {
 
     /** Returns a column for each of a key's parts, with these names. */
     public static RecordColumns ofKey(List<KeyPart> keyParts, List<String> names) {
-        var columns = new RecordColumns(List.of("key"), List.of(), false);
+        var columns = new RecordColumns(List.of("key"), List.of(), false, List.of());
         columns.parts.set(0, (record, row) -> {
             for (int i = 0; i < names.size(); i++) {
                 SchemaAndValue part = keyParts.get(i).read(record);
