@@ -49,7 +49,7 @@ final class Terminal implements AutoCloseable {
         }
     }
 
-    private static Path packageOfThisPlatform() throws IOException {
+    static Path packageOfThisPlatform() throws IOException {
         Path name = Path.of(System.getProperty("millrace.package"));
         try (var packages = Files.newDirectoryStream(name.getParent(), name.getFileName() + "-*.tar.gz")) {
             return packages.iterator().next();
