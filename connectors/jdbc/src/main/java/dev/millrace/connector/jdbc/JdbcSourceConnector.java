@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.Config;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.source.ExactlyOnceSupport;
 import org.apache.kafka.connect.source.SourceConnector;
@@ -64,9 +65,14 @@ public class JdbcSourceConnector extends SourceConnector implements TableSource 
 
     @Override
     public ExactlyOnceSupport exactlyOnceSupport(Map<String, String> settings) {
-        return new SourceConfig(translation.apply(settings)).canResume()
-                ? ExactlyOnceSupport.SUPPORTED
-                : ExactlyOnceSupport.UNSUPPORTED;
+        try {
+            return new SourceConfig(translation.apply(settings)).canResume()
+                    ? ExactlyOnceSupport.SUPPORTED
+                    : ExactlyOnceSupport.UNSUPPORTED;
+        } catch (ConfigException reportedByValidate) {
+            // Kafka's worker also asks with wrong settings, and would blame exactly.once.support for them.
+            return ExactlyOnceSupport.SUPPORTED;
+        }
     }
 
     @Override
