@@ -9,7 +9,6 @@ import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.ChildProcess;
 import dev.millrace.testing.FreePorts;
-import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,13 +290,12 @@ class KafkaConnectIT {
 
     /** A database's log can't be read a second time. */
     static List<String> rewoundTargets() {
-        return Sample.of(
-                1,
-                relay.targets().stream().filter(target -> !target.equals("log")).toList());
+        return relay.targets().stream().filter(target -> !target.equals("log")).toList();
     }
 
     @ParameterizedTest
     @MethodSource("rewoundTargets")
+    @EnabledIf("dev.millrace.testing.Sample#isWhole")
     void a_source_begins_at_altered_and_at_reset_offsets(String target) throws IOException {
         String source = "from-" + target;
         JsonNode earlier = worker.offsets(source);
