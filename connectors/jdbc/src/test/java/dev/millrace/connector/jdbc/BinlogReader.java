@@ -16,6 +16,7 @@ import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.row.TimestampGranularity;
 import dev.millrace.connector.jdbc.source.row.TypeMapping;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.testing.Patience;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -88,7 +89,8 @@ final class BinlogReader implements AutoCloseable {
 
     private RowReader reader(Relation relation, List<String> columns) {
         RowReader reader = new RowReader(
-                relation.table(),
+                Term.table(relation.toString()),
+                relation.table().table(),
                 Set.copyOf(relation.primaryKey()),
                 session.database().dialect(),
                 mapping,

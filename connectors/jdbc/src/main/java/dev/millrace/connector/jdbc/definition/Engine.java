@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -52,8 +53,15 @@ public abstract class Engine {
 
     protected final Dialect dialect;
     protected final SqlTokens.Syntax syntax;
+    private final Pattern options;
 
     protected Engine(Dialect dialect, SqlTokens.Syntax syntax) {
+        this(dialect, syntax, Pattern.compile(""));
+    }
+
+    /** @param options matches the options of a table that a copy may get */
+    protected Engine(Dialect dialect, SqlTokens.Syntax syntax, Pattern options) {
+        this.options = options;
 
         this.dialect = dialect;
         this.syntax = syntax;
@@ -153,8 +161,8 @@ public abstract class Engine {
         return false;
     }
 
-    /** Adds the routines and other objects of these tables' schemas that belong to no table. */
-    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {}
+    /** Adds the routines and other objects of a schema that belong to no table. */
+    public void addOthers(Handle handle, String schema, Omissions omissions) {}
 
     /** Returns the schema that a new database has; null in an engine without schemas. */
     public @Nullable String usualSchema() {
@@ -217,7 +225,7 @@ public abstract class Engine {
 
     /** Returns whether text is harmless as the options of a table. */
     public boolean areOptions(String sql) {
-        return sql.isEmpty();
+        return options.matcher(sql).matches();
     }
 
     /** Returns the options for a table that can't have its own. */
@@ -457,6 +465,18 @@ public abstract class Engine {
         } catch (SQLException e) {
             throw new ConnectionException(e);
         }
+    }
+
+    /** Returns the first column of a query's rows. */
+    protected static List<String> texts(Handle handle, String query, @Nullable Object... parameters) {
+        return handle.select(query, parameters)
+                .map((row, context) -> text(row, 1))
+                .list();
+    }
+
+    /** Returns the first value of a query; empty text for null, or without a row. */
+    protected static String value(Handle handle, String query, @Nullable Object... parameters) {
+        return texts(handle, query, parameters).stream().findFirst().orElse("");
     }
 
     /** Adds the rows of a query, each with a kind and a name. */

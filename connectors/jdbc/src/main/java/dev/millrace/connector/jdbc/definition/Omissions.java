@@ -24,6 +24,10 @@ public final class Omissions {
         byKind.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
     }
 
+    public boolean has(String kind) {
+        return byKind.containsKey(kind);
+    }
+
     /** Returns the list and forgets it; null if it is empty. A long list names fewer of each kind, and the log has all. */
     public @Nullable String take() {
         String all = text(Integer.MAX_VALUE);

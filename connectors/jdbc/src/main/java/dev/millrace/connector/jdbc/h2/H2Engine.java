@@ -125,12 +125,11 @@ final class H2Engine extends Engine {
     }
 
     @Override
-    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {
-        for (String schema : schemas) {
-            addAll(handle.select("""
+    public void addOthers(Handle handle, String schema, Omissions omissions) {
+
+        addAll(handle.select("""
                             SELECT 'function', ROUTINE_NAME FROM INFORMATION_SCHEMA.ROUTINES WHERE ROUTINE_SCHEMA = ?
                             UNION SELECT 'sequence', SEQUENCE_NAME FROM INFORMATION_SCHEMA.SEQUENCES WHERE SEQUENCE_SCHEMA = ?""", schema, schema), omissions);
-        }
     }
 
     @Override
@@ -152,9 +151,7 @@ final class H2Engine extends Engine {
 
     @Override
     public String databaseId(Handle handle) {
-        String path = handle.select("SELECT COALESCE(DATABASE_PATH(), DATABASE())")
-                .mapTo(String.class)
-                .one();
+        String path = value(handle, "SELECT COALESCE(DATABASE_PATH(), DATABASE())");
         return UUID.nameUUIDFromBytes(path.getBytes(StandardCharsets.UTF_8)).toString();
     }
 

@@ -64,7 +64,7 @@ final class MySqlEngine extends Engine {
     private static final int PREFIX_CHARACTERS = 191;
 
     MySqlEngine(Dialect dialect) {
-        super(dialect, new SqlTokens.Syntax("'\"`", true));
+        super(dialect, new SqlTokens.Syntax("'\"`", true), OPTIONS);
     }
 
     @Override
@@ -246,12 +246,11 @@ final class MySqlEngine extends Engine {
     }
 
     @Override
-    public void addOthers(Handle handle, Set<String> schemas, Omissions omissions) {
-        for (String schema : schemas) {
-            addAll(handle.select("""
+    public void addOthers(Handle handle, String schema, Omissions omissions) {
+
+        addAll(handle.select("""
                             SELECT LOWER(ROUTINE_TYPE), ROUTINE_NAME FROM information_schema.ROUTINES WHERE ROUTINE_SCHEMA = ?
                             UNION ALL SELECT 'event', EVENT_NAME FROM information_schema.EVENTS WHERE EVENT_SCHEMA = ?""", schema, schema), omissions);
-        }
     }
 
     /** Only utf8mb4 holds the text of all other character sets. */
@@ -267,11 +266,6 @@ final class MySqlEngine extends Engine {
     @Override
     public boolean columnsIgnoreCase() {
         return true;
-    }
-
-    @Override
-    public boolean areOptions(String sql) {
-        return OPTIONS.matcher(sql).matches();
     }
 
     /** Other engines have no transactions. */
@@ -343,18 +337,8 @@ final class MySqlEngine extends Engine {
     /** With its own check, the server would copy the whole table for each key. It still gives the reason for a refusal. */
     @Override
     public void addForeignKey(Handle handle, String statement, String orphans) {
-        int checks = handle.select("SELECT @@foreign_key_checks")
-                .mapTo(Integer.class)
-                .one();
-        execute(
-                handle,
-                "SET foreign_key_checks = "
-                        + (handle.select(orphans)
-                                        .mapTo(Integer.class)
-                                        .findFirst()
-                                        .isPresent()
-                                ? 1
-                                : 0));
+        String checks = value(handle, "SELECT @@foreign_key_checks + 0");
+        execute(handle, "SET foreign_key_checks = " + (texts(handle, orphans).isEmpty() ? 0 : 1));
         try {
             execute(handle, statement);
         } finally {

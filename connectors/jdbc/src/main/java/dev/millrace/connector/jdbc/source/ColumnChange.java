@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.source.scan.Position;
 import dev.millrace.connector.jdbc.source.scan.Range;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -16,13 +17,13 @@ import org.slf4j.LoggerFactory;
  * The columns that a followed table has gained and lost since its offset. A default or a new name gives old rows a value, and
  * moves no cursor.
  */
-record ColumnChange(List<String> added, List<String> removed) {
+record ColumnChange(Term table, List<String> added, List<String> removed) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ColumnChange.class);
 
     /** @param before empty if the offset does not tell them */
-    static ColumnChange between(List<String> before, List<String> after) {
-        return new ColumnChange(before.isEmpty() ? List.of() : without(after, before), without(before, after));
+    static ColumnChange between(Term table, List<String> before, List<String> after) {
+        return new ColumnChange(table, before.isEmpty() ? List.of() : without(after, before), without(before, after));
     }
 
     private static List<String> without(List<String> names, List<String> others) {
@@ -43,18 +44,18 @@ record ColumnChange(List<String> added, List<String> removed) {
             Code.INCOMPLETE_TARGET.warn(
                     "The rows of {} that were read before lack their values of the new columns {}; for these, empty its"
                             + " targets and start again from nothing (--fresh)",
-                    queries.relation(),
+                    table,
                     columns);
             return stored;
         }
         if (removed.isEmpty()) {
-            LOG.info("Reading {} again for its new columns {}", queries.relation(), columns);
+            LOG.info("Reading {} again for its new columns {}", table, columns);
         } else {
             Code.INCOMPLETE_TARGET.warn(
                     "The columns {} of {} are gone, and it is read again for the new columns {}; drop the former in its"
                             + " targets, where they keep outdated values",
                     Printable.line(removed.toString()),
-                    queries.relation(),
+                    table,
                     columns);
         }
         return Position.after(plan.initial());

@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
-import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.support.SettingException;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Validates settings, and compares those of the mode {@code auto} with the database. Other modes need no connection. */
 public final class DatabaseCheck {
@@ -41,33 +39,22 @@ public final class DatabaseCheck {
     }
 
     private void check() {
-        if (config.query == null) {
-            checkTables();
-        } else {
-            checkColumns(List.of(planner(null, relations.ofQuery(config.query))));
+        var topics = new TableTopics(config, relations, StoredOffsets.NONE);
+        if (config.query != null) {
+            checkColumns(List.of(topics.planner(topics.ofQuery(config.query))));
+            return;
         }
-    }
-
-    private ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
-        return new ScanPlanner(config, relations.session().dialect(), table, relation, List.of());
-    }
-
-    private void checkTables() {
-        Map<QualifiedName, String> all = config.listTables(relations);
-        config.tables.requireMatches(all);
-        Inheritance inheritance = new Inheritance(config, relations, all, table -> false);
-        List<QualifiedName> selected = inheritance.tables();
+        var inheritance = new Inheritance(config, relations);
+        config.tables.requireMatches(inheritance.found());
+        List<SourceRelation> selected = topics.of(inheritance);
         if (selected.isEmpty() && config.readsOnce()) {
             throw new SettingException(ConnectionConfig.URL, "the database has no tables to read; check the URL");
         }
-        new TableTopics(config, relations, StoredOffsets.NONE).of(selected);
         if (!selected.isEmpty()
                 && (config.isIncremental()
                         || !keyFields().isEmpty()
                         || !requiredColumns().isEmpty())) {
-            checkColumns(selected.stream()
-                    .map(table -> planner(table, inheritance.relationOf(table)))
-                    .toList());
+            checkColumns(selected.stream().map(topics::planner).toList());
         }
     }
 

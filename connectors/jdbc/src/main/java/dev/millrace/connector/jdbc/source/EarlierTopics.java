@@ -86,10 +86,7 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
     }
 
     private long numberOf(QualifiedName table, List<QualifiedName> rivals) {
-        String id = relations
-                .session()
-                .database()
-                .call(handle -> config.connection.dialect().engine().tableId(handle, table.name()));
+        String id = relations.catalog().idOf(table.name());
         if (id.isEmpty()) {
             throw new ConnectException("the offsets don't tell which of the tables " + rivals
                     + " was mirrored; run once without the others");

@@ -5,6 +5,9 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,23 +28,20 @@ final class Inheritance {
     private final Map<TableName, List<TableName>> children;
     private final Set<QualifiedName> selected;
 
-    /**
-     * Decides the tables to read.
-     *
-     * @param found the tables of the database, with their types
-     * @param isBegun whether a table has an offset
-     */
-    Inheritance(
-            SourceConfig config,
-            Relations relations,
-            Map<QualifiedName, String> found,
-            Predicate<QualifiedName> isBegun) {
+    /** Searches the database for the tables to read, as if none had an offset. */
+    Inheritance(SourceConfig config, Relations relations) {
+        this(config, relations, table -> false);
+    }
+
+    /** @param isBegun whether a table has an offset */
+    Inheritance(SourceConfig config, Relations relations, Predicate<QualifiedName> isBegun) {
         this.config = config;
         this.relations = relations;
-        this.types = found;
+        this.types = relations.list(
+                config.getString(SourceSettings.CATALOG_PATTERN), config.getString(SourceSettings.SCHEMA_PATTERN));
         this.children =
                 config.mode == SourceConfig.Mode.AUTO ? relations.catalog().children() : Map.of();
-        this.selected = new LinkedHashSet<>(config.tables.select(found));
+        this.selected = new LinkedHashSet<>(config.tables.select(types));
         Set<QualifiedName> partitions = new LinkedHashSet<>();
         List<QualifiedName> partitioned =
                 selected.stream().filter(this::isPartitioned).toList();
@@ -90,6 +90,11 @@ final class Inheritance {
         return List.copyOf(selected);
     }
 
+    /** Returns all tables of the database, with their types. */
+    Map<QualifiedName, String> found() {
+        return types;
+    }
+
     Set<TableName> names() {
         return selected.stream().map(QualifiedName::name).collect(Collectors.toSet());
     }
@@ -100,7 +105,7 @@ final class Inheritance {
     }
 
     /** Returns the tables whose rows are read neither with those of their parent nor alone, though no setting excludes them. */
-    List<QualifiedName> unreadChildren() {
+    private List<QualifiedName> unreadChildren() {
         return selected.stream()
                 .filter(this::hasOwnRowsOnly)
                 .flatMap(this::children)
@@ -117,5 +122,26 @@ final class Inheritance {
         boolean isOwn = hasOwnRowsOnly(table);
         Relation relation = relations.ofTable(table.name(), isOwn, config.surveysValues());
         return hasRowsOfChildren(table) && relations.repeatsKey(relation) ? relation.withoutKey() : relation;
+    }
+
+    /** Returns the warnings of rows that are out of reach in some of the tables. */
+    List<Problem> warnings(List<QualifiedName> tables, TableTopics topics) {
+        List<Problem> warnings = new ArrayList<>();
+        Set<TableName> restricted = relations.restricted();
+        for (QualifiedName table : tables) {
+            if (restricted.contains(table.name())) {
+                warnings.add(Code.LEFT_OUT.of(
+                        "Table {} has row-level security, so only the rows that its policies show to this user are read; for all"
+                                + " rows, connect as a user with BYPASSRLS",
+                        topics.term(table)));
+            }
+        }
+        if (!unreadChildren().isEmpty()) {
+            warnings.add(Code.LEFT_OUT.of(
+                    "The rows of {} are not read: their parent is read without its children, since one of those is read too;"
+                            + " select all children, or none",
+                    TableDiscovery.listed(unreadChildren())));
+        }
+        return warnings;
     }
 }

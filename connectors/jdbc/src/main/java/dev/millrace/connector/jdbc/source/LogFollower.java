@@ -13,6 +13,7 @@ import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -103,7 +104,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         this.tables = new MirroredTables(config, relations, log, batches, outlet.offsets());
         this.loader = new TableLoader(
                 config,
-                relations.session().database().contact(),
+                relations.database().contact(),
                 heap,
                 new RowSecurity(config, outlet.offsets(), outlet.queue()::put),
                 events -> {
@@ -123,7 +124,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         try {
             log.open(stored);
         } catch (NoLogException e) {
-            var selection = new Inheritance(config, relations, config.listTables(relations), table -> false);
+            var selection = new Inheritance(config, relations);
             throw new NoLogException((e.getMessage() + " " + log.furtherNeeds(selection.names())).strip());
         }
         tables.refresh();
@@ -332,8 +333,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     }
 
     @Override
-    public void onSetback(Object party, @Nullable RuntimeException failure) {
-        Database database = relations.session().database();
+    public void onSetback(MirroredTable table, @Nullable RuntimeException failure) {
+        TableName party = table.name;
+        Database database = relations.database();
         if (failure == null) {
             database.contact().onSuccess(party);
         } else {
@@ -342,17 +344,16 @@ final class LogFollower implements Readings.Host, AutoCloseable {
                     party,
                     failure instanceof JdbiException e ? database.shown(e) : failure);
             setbacks.add(party);
-            database.contact()
-                    .onRetry(
-                            party,
-                            failure instanceof JdbiException e
-                                    ? Problem.from(database.failed("table " + party + " can't be read: ", e))
-                                    : Problem.from(failure));
+            Term subject = table.records.subject();
+            Problem problem = failure instanceof JdbiException e
+                    ? database.problem(subject + " can't be read: ", e)
+                    : Problem.from(failure);
+            database.contact().onRetry(party, problem.about(subject));
         }
     }
 
     private void clearSetbacks() {
-        setbacks.forEach(relations.session().database().contact()::onSuccess);
+        setbacks.forEach(relations.database().contact()::onSuccess);
         setbacks.clear();
     }
 
@@ -398,7 +399,7 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     @Override
     public void close() {
         clearSetbacks();
-        relations.session().database().contact().onSuccess(tables);
+        relations.database().contact().onSuccess(tables);
         loader.close();
     }
 }

@@ -55,7 +55,7 @@ final class LogMirror {
      * @throws CancellationException when the task has stopped
      */
     void follow(Relations relations, HeapShare heap, MirrorStatus status) throws InterruptedException {
-        Database database = relations.session().database();
+        Database database = relations.database();
         var outlet = new LogFollower.Outlet(queue, offsets, status);
         for (ChangeLog next; config.wantsLog() && (next = config.log(relations.session())) != null; ) {
             running = next;

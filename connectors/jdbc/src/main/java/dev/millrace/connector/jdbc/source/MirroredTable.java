@@ -83,19 +83,20 @@ final class MirroredTable {
     boolean hasBeenRead;
     long dueAtMs;
 
-    MirroredTable(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described, TableVersion version) {
+    MirroredTable(ScanPlanner planner, SourceRelation source, UnaryOperator<Schema> described, TableVersion version) {
         Relation relation = planner.relation();
         this.name = Objects.requireNonNull(relation.table());
         this.version = version;
         this.described = described;
-        this.records = RelationRecords.of(planner, topic, described);
+        this.records = RelationRecords.of(planner, source, described);
         this.obstacle = version.obstacle() != null ? version.obstacle() : obstacleOfKey(planner);
         this.identity = digest(name.parts()
                 + version.identity()
                 + keyColumns().stream().map(MirroredTable::identityOf).toList());
         this.columns = digest(new TableDescription(records.schema(), List.of()).text());
-        this.replaces =
-                new ConnectHeaders().addString(Mirror.REPLACES, topic.name()).lastWithName(Mirror.REPLACES);
+        this.replaces = new ConnectHeaders()
+                .addString(Mirror.REPLACES, source.topic().name())
+                .lastWithName(Mirror.REPLACES);
     }
 
     static String digest(String text) {
@@ -130,7 +131,7 @@ final class MirroredTable {
     }
 
     String topic() {
-        return records.topic().name();
+        return records.factory().topic();
     }
 
     boolean isLogged() {
@@ -184,14 +185,14 @@ final class MirroredTable {
 
     /** Returns readers for another thread. */
     RelationRecords newRecords() {
-        RelationRecords other = RelationRecords.of(records.planner(), records.topic(), described);
+        RelationRecords other = RelationRecords.of(records.planner(), records.source(), described);
         other.factory().revise(revision);
         return other;
     }
 
     LoggedTable logged() {
         ScanPlanner planner = records.planner();
-        RowReader keys = RelationRecords.of(planner, records.topic(), UnaryOperator.identity())
+        RowReader keys = RelationRecords.of(planner, records.source(), UnaryOperator.identity())
                 .reader();
         keys.begin(keyColumns());
         records.reader().begin(planner.relation().columns());

@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +54,7 @@ final class MirroredTables {
         this.log = log;
         this.out = out;
         this.tableTopics = new TableTopics(config, relations, offsets);
-        this.definitions = new TableDefinitions(config, relations.session().database());
+        this.definitions = new TableDefinitions(config, relations.database());
     }
 
     /** Returns the tables, parents before their children. */
@@ -79,15 +80,16 @@ final class MirroredTables {
         if (versions.equals(before)) {
             return false;
         }
-        Map<QualifiedName, String> found = config.listTables(relations);
+        var inheritance = new Inheritance(config, relations);
         if (isFirst && out.offset(PARTITION).isEmpty()) {
-            config.tables.requireMatches(found);
+            config.tables.requireMatches(inheritance.found());
         }
-        var inheritance = new Inheritance(config, relations, found, table -> false);
-        definitions.onSearch(found, inheritance.tables());
-        TableDiscovery.warningsOf(inheritance, inheritance.tables(), relations).forEach(this::warn);
+
+        definitions.onSearch(inheritance);
+
         log.select(inheritance.names());
         tables = parentsFirst(describe(inheritance));
+        inheritance.warnings(inheritance.tables(), tableTopics).forEach(this::warn);
         isFirst = false;
         return true;
     }
@@ -97,13 +99,14 @@ final class MirroredTables {
         Map<TableName, TableVersion> present = log.versions();
 
         Set<String> stored = stored(TOPICS);
-        relations.session().database().contact().onSuccess(this);
-        Map<QualifiedName, TopicNames.Topic> topics = tableTopics.of(inheritance.tables());
-        selectedTopics = topics.values().stream().map(TopicNames.Topic::name).collect(Collectors.toSet());
+        relations.database().contact().onSuccess(this);
+        List<SourceRelation> selected = tableTopics.of(inheritance);
+        selectedTopics = selected.stream().map(source -> source.topic().name()).collect(Collectors.toSet());
         Map<TableName, MirroredTable> described = new LinkedHashMap<>();
 
-        for (QualifiedName name : inheritance.tables()) {
-            TopicNames.Topic topic = Objects.requireNonNull(topics.get(name));
+        for (SourceRelation source : selected) {
+            QualifiedName name = Objects.requireNonNull(source.table());
+            String topic = source.topic().name();
             TableVersion version = present.getOrDefault(name.name(), new TableVersion("", "", "no plain table"));
             if (inheritance.hasRowsOfChildren(name)) {
                 version = new TableVersion(
@@ -114,27 +117,25 @@ final class MirroredTables {
                 if (table == null
                         || doubted.contains(table)
                         || !table.version.equals(version)
-                        || !table.topic().equals(topic.name())) {
-                    var planner = tableTopics.planner(name, inheritance.relationOf(name));
-                    table = new MirroredTable(planner, topic, definitions.of(name, topic.name()), version);
-                    table.continueAt(
-                            out.offset(Mirror.tablePartition(topic.name())), stored.contains(topic.name()), log);
+                        || !table.topic().equals(topic)) {
+                    table = new MirroredTable(tableTopics.planner(source), source, definitions.of(source), version);
+                    table.continueAt(out.offset(Mirror.tablePartition(topic)), stored.contains(topic), log);
                 }
                 described.put(name.name(), table);
             } catch (JdbiException e) {
-                onUnreadable(name, e, stored.isEmpty() && isFirst && present.equals(log.versions()));
+                onUnreadable(source.subject(), e, stored.isEmpty() && isFirst && present.equals(log.versions()));
             }
         }
         return described;
     }
 
     /** A new table may still lack its grants, which must not stop the others. */
-    private void onUnreadable(QualifiedName name, JdbiException failure, boolean isFatal) {
-        Database database = relations.session().database();
+    private void onUnreadable(Term table, JdbiException failure, boolean isFatal) {
+        Database database = relations.database();
         if (database.isTransient(failure)) {
             throw failure;
         }
-        var refusal = new UnreadableException("table " + name, database, failure);
+        var refusal = new UnreadableException(table, database, failure);
         if (isFatal) {
             throw refusal;
         }
@@ -167,7 +168,7 @@ final class MirroredTables {
         tableTopics.takeChanges().forEach(claim -> out.store(claim.partition(), claim.value()));
         Set<String> gone = stored(TOPICS);
         gone.removeAll(selectedTopics);
-        Map<String, List<TableName>> compared = new TreeMap<>();
+        Map<String, List<Term>> compared = new TreeMap<>();
         for (MirroredTable table : all()) {
 
             if (table.progress.isEmpty()) {
@@ -175,7 +176,7 @@ final class MirroredTables {
             }
             if (table.obstacle != null) {
                 compared.computeIfAbsent(table.obstacle, reason -> new ArrayList<>())
-                        .add(table.name);
+                        .add(table.records.subject().as(table.name.toString()));
             } else {
                 out.store(Mirror.visibilityPartition(table.topic()), RowSecurity.ALL_ROWS);
             }
@@ -188,7 +189,8 @@ final class MirroredTables {
                 .map(MirroredTable::logged)
                 .toList());
         if (!gone.isEmpty()) {
-            warn(Problem.of(Code.MISSING_TABLE, Mirror.missingTables(gone)));
+            warn(Problem.of(Code.MISSING_TABLE, Mirror.missingTables(gone))
+                    .about(Term.table(gone.iterator().next())));
         }
         compared.forEach((reason, names) -> warn(Code.NO_CHANGE_LOG.of(
                 "Changes of {} arrive later, by comparison instead of the log: {}",

@@ -47,7 +47,7 @@ final class Readings {
         void refresh() throws SQLException;
 
         /** Shows a failure after which only this reading is tried again; null after a success. */
-        void onSetback(Object party, @Nullable RuntimeException failure);
+        void onSetback(MirroredTable table, @Nullable RuntimeException failure);
     }
 
     /** Returns the next phase, itself to wait, or null at the end. */
@@ -194,7 +194,7 @@ final class Readings {
         if (kind == Read.Kind.AMID_CHANGES && !workerCompares) {
             Code.INCOMPLETE_TARGET.warn(
                     "All rows of {} are sent again. Rows that have left without an entry in the log stay; a worker of Millrace would delete them.",
-                    topics());
+                    first.records.subject().as(topics().toString()));
         }
         host.emit(new Read(topics(), kind));
         Phase next = followsLog() ? afterWriters(first) : this::load;
@@ -220,7 +220,7 @@ final class Readings {
     private @Nullable Phase giveUp(RuntimeException failure, long pauseMs) throws SQLException {
         for (MirroredTable table : read) {
             table.failures++;
-            host.onSetback(table.name, failure);
+            host.onSetback(table, failure);
         }
         host.emit(cancel(pauseMs));
         return null;
@@ -256,7 +256,7 @@ final class Readings {
         if (failure != null) {
             return giveUp(failure, read.size() > 1 ? 0 : RETRY_MS + nowMs - startMs);
         }
-        read.forEach(table -> host.onSetback(table.name, null));
+        read.forEach(table -> host.onSetback(table, null));
         return followsLog() ? after(log.mark()::getAsBoolean, this::compare) : this::compare;
     }
 

@@ -1,10 +1,13 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.Table;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
@@ -21,6 +24,7 @@ final class RecordFactory {
 
     private final TopicNames.Topic topic;
     private final List<String> key;
+    private final @Nullable Header keyColumn;
     private final RecordKeys keys;
     private final RecordKeys deletedKeys;
     private final @Nullable Supplier<Schema> declared;
@@ -34,6 +38,7 @@ final class RecordFactory {
     RecordFactory(TopicNames.Topic topic, List<String> key, @Nullable Supplier<Schema> declared) {
         this.topic = topic;
         this.key = key;
+        this.keyColumn = key.size() == 1 ? KeyColumn.header(key.get(0)) : null;
         this.keys = new RecordKeys(key);
         this.deletedKeys = new RecordKeys(key);
         this.declared = declared;
@@ -62,8 +67,7 @@ final class RecordFactory {
         SchemaAndValue rowKey = keys.of(row);
         SourceRecord record =
                 new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), row.schema(), row);
-        keys.addName(record.headers());
-        addTableName(record);
+        named(record);
         if (revision != null) {
             record.headers().add(revision);
         }
@@ -76,25 +80,29 @@ final class RecordFactory {
     /** @param deleted has the key's columns */
     SourceRecord ofTombstone(Map<String, String> partition, Map<String, ?> offset, Struct deleted) {
         SchemaAndValue rowKey = deletedKeys.of(deleted);
-        SourceRecord record =
-                new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), null, null);
-        keys.addName(record.headers());
-        addTableName(record);
-        return record;
+        return named(new SourceRecord(partition, offset, topic.name(), rowKey.schema(), rowKey.value(), null, null));
     }
 
     /** Returns the record that stands for an empty table. */
     SourceRecord ofDefinition(Map<String, String> partition, Map<String, ?> offset, Schema columns) {
-        SourceRecord record =
-                new TableDescription(columns, key).toRecord(partition, offset, topic.name(), keys.schemaFor(columns));
-        keys.addName(record.headers());
-        addTableName(record);
-        return record;
+        return named(
+                new TableDescription(columns, key).toRecord(partition, offset, topic.name(), keys.schemaFor(columns)));
     }
 
-    private void addTableName(SourceRecord record) {
+    Table describe(Schema columns) {
+        Table table = new Table(topic.name(), keys.schemaFor(columns), columns);
+        named(table.record());
+        return table;
+    }
+
+    /** Adds the names that the record's key and topic don't tell. */
+    private <R extends ConnectRecord<R>> R named(R record) {
+        if (keyColumn != null) {
+            record.headers().add(keyColumn);
+        }
         if (topic.table() != null) {
             record.headers().add(topic.table());
         }
+        return record;
     }
 }

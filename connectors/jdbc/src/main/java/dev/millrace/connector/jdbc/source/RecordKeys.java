@@ -1,34 +1,22 @@
 package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.rows.connect.DefinedTable;
-import dev.millrace.rows.connect.KeyColumn;
 import java.util.List;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
-import org.apache.kafka.connect.header.Header;
-import org.apache.kafka.connect.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a record's key from its value: none, the value of one field, or a struct of several. */
 final class RecordKeys {
 
     private final List<String> fields;
-    private final @Nullable Header column;
     private @Nullable Schema valueSchema;
     private @Nullable Schema keySchema;
 
     RecordKeys(List<String> fields) {
         this.fields = fields;
-        this.column = fields.size() == 1 ? KeyColumn.header(fields.get(0)) : null;
-    }
-
-    /** Adds the name of a key that is a single value. */
-    void addName(Headers headers) {
-        if (column != null) {
-            headers.add(column);
-        }
     }
 
     /** Returns the schema of the keys of such rows; null if they have none. */

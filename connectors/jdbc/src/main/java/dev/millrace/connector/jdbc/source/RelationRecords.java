@@ -1,30 +1,25 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.row.RowReader;
-import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.rows.contract.Table;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 
 /** The way from the rows of one relation to its records. */
-record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader reader, RecordFactory factory) {
-
-    static RelationRecords of(ScanPlanner planner, TopicNames.Topic topic, TableDefinitions definitions) {
-        return of(planner, topic, definitions.of(planner.table(), topic.name()));
-    }
+record RelationRecords(ScanPlanner planner, SourceRelation source, RowReader reader, RecordFactory factory) {
 
     /** @param described adds the table's definitions to a schema */
-    static RelationRecords of(ScanPlanner planner, TopicNames.Topic topic, UnaryOperator<Schema> described) {
+    static RelationRecords of(ScanPlanner planner, SourceRelation source, UnaryOperator<Schema> described) {
         SourceConfig config = planner.config();
-        Relation relation = planner.relation();
+
         // A schema registry would refuse the field of a later column that is NOT NULL.
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
         boolean enforcesTypes = !config.connection.dialect().mixesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
-        TableName table = relation.table();
+
         RowReader reader = new RowReader(
-                table == null ? null : TableName.in(table.schema(), topic.rowName()),
+                source.subject(),
+                source.table() == null ? null : source.topic().rowName(),
                 planner.keyColumns(),
                 config.connection.dialect(),
                 config.types,
@@ -35,9 +30,9 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && (enforcesTypes || readsAsStored);
         return new RelationRecords(
                 planner,
-                topic,
+                source,
                 reader,
-                new RecordFactory(topic, planner.recordKey(), defines ? reader::declaredSchema : null));
+                new RecordFactory(source.topic(), planner.recordKey(), defines ? reader::declaredSchema : null));
     }
 
     /** Returns the schema of the rows whose values fit their columns. */
@@ -45,14 +40,7 @@ record RelationRecords(ScanPlanner planner, TopicNames.Topic topic, RowReader re
         return reader.schemaOf(planner.relation().columns());
     }
 
-    Table description() {
-        Schema rows = schema();
-        RecordKeys keys = new RecordKeys(planner.recordKey());
-        Table table = new Table(topic.name(), keys.schemaFor(rows), rows);
-        keys.addName(table.record().headers());
-        if (topic.table() != null) {
-            table.record().headers().add(topic.table());
-        }
-        return table;
+    Term subject() {
+        return source.subject();
     }
 }

@@ -7,7 +7,6 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
-import dev.millrace.connector.jdbc.source.row.RowReader;
 import dev.millrace.connector.jdbc.source.scan.BulkScan;
 import dev.millrace.connector.jdbc.source.scan.Cursor;
 import dev.millrace.connector.jdbc.source.scan.FinalScan;
@@ -23,6 +22,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -91,12 +91,14 @@ final class ScanFactory {
     }
 
     /**
-     * Builds the source of a table, or of the query for null.
+     * Builds the source of a table or of the query.
      *
      * @throws SettingException when the settings don't fit the relation
      */
-    Source open(@Nullable QualifiedName table, Relation relation, TopicNames.Topic topic) {
-        ScanPlanner planner = topics.planner(table, relation);
+    Source open(SourceRelation source) {
+        QualifiedName table = source.table();
+        ScanPlanner planner = topics.planner(source);
+        Relation relation = planner.relation();
         String unreadable = planner.unreadableRows();
         if (unreadable != null
                 && config.getBoolean(SourceSettings.VALIDATE_NON_NULL)
@@ -106,7 +108,7 @@ final class ScanFactory {
                     relation
                             + " has rows with null in the incrementing column; fill it, or set false to leave them out");
         }
-        RelationRecords records = RelationRecords.of(planner, topic, definitions);
+        RelationRecords records = RelationRecords.of(planner, source, definitions.of(source));
         List<Scan> scans = new ArrayList<>();
         boolean hasOffset = false;
         QualifiedName shareable = planner.canBeShared() ? table : null;
@@ -130,18 +132,19 @@ final class ScanFactory {
                         .filter(Objects::nonNull)
                         .findFirst()
                         .orElse(null);
-                scans.add(scan(planner, plan, offset, records.reader(), records.factory()));
+                scans.add(scan(records, plan, offset));
             }
         }
         boolean defines = config.getBoolean(SourceSettings.TABLE_DEFINITIONS) && !hasOffset && config.share.isFirst();
         Runnable afterFirstRound = () -> {
             planner.requireLostKey(relations);
-            new RowSecurity(config, storedOffsets, batches).check(relations, relation, topic.name());
+
+            new RowSecurity(config, storedOffsets, batches).check(relations, records);
             if (defines && table != null) {
                 defineIfEmpty(table, relation, records.schema(), records.factory());
             }
         };
-        return new Source(relation, topic.name(), planner.following(), scans, afterFirstRound);
+        return new Source(records, scans, afterFirstRound);
     }
 
     /** Returns whether a table has an offset. */
@@ -159,20 +162,17 @@ final class ScanFactory {
         }
     }
 
-    private Scan scan(
-            ScanPlanner planner,
-            ScanPlan plan,
-            @Nullable Map<String, ?> offset,
-            RowReader reader,
-            RecordFactory records) {
+    private Scan scan(RelationRecords source, ScanPlan plan, @Nullable Map<String, ?> offset) {
+        ScanPlanner planner = source.planner();
+        RecordFactory records = source.factory();
+        Term name = source.subject();
         Relation relation = planner.relation();
-        KeysetQueries queries = new KeysetQueries(
-                relation, plan.filter(), List.copyOf(plan.key().values()), session.dialect());
+        KeysetQueries queries = plan.queries(relation, session.dialect());
         // Rows that are read again are then upserted, or left out.
         boolean resumesWithoutKey =
                 config.mode == SourceConfig.Mode.AUTO && plan.key().isEmpty();
-        SortedRows rows =
-                new KeysetRows(relations, queries, reader, heap, config.waitsForTransactions(), !resumesWithoutKey);
+        SortedRows rows = new KeysetRows(
+                relations, queries, source.reader(), heap, config.waitsForTransactions(), !resumesWithoutKey);
         SentRows sent = resumesWithoutKey && !records.hasKeys() ? new SentRows(OffsetFormat.sentRows(offset)) : null;
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         boolean isFollowed = config.mode == SourceConfig.Mode.AUTO && planner.following() != Following.NOT_AT_ALL;
@@ -180,7 +180,7 @@ final class ScanFactory {
         OffsetFormat offsets = plan.offsetFormat(isFollowed ? relation.columnNames() : List.of());
         Position start = offset == null
                 ? Position.after(plan.initial())
-                : ColumnChange.between(OffsetFormat.columns(offset), relation.columnNames())
+                : ColumnChange.between(name, OffsetFormat.columns(offset), relation.columnNames())
                         .resume(position(offsets, records.hasKeys(), offset), plan, queries, relations, mayRepeat);
         BiFunction<Map<String, String>, Position, Cursor> cursors = (partition, position) -> new Cursor(
                 rows, position, batchRows, new RecordBatches(partition, offsets, records, sent, batchRows, this::send));
@@ -192,7 +192,7 @@ final class ScanFactory {
             }
             return new BulkScan(cursor, !plan.key().isEmpty(), bulk.intervalMs(), clock);
         }
-        String name = relation.toString();
+
         long intervalMs = config.getLong(SourceSettings.POLL_INTERVAL_MS);
         if (plan.kind() instanceof ScanPlan.ByTimestamp byTimestamp) {
             Watermark watermark = new TimestampWatermark(

@@ -1,6 +1,9 @@
 package dev.millrace.connector.jdbc.source;
 
+import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
+import dev.millrace.connector.jdbc.source.query.KeysetQueries;
+import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.scan.Key;
 import dev.millrace.connector.jdbc.source.scan.TimestampColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -43,5 +46,9 @@ record ScanPlan(
     /** @param columns those that offsets keep */
     OffsetFormat offsetFormat(List<String> columns) {
         return new OffsetFormat(key, kind instanceof ByTimestamp byTimestamp ? byTimestamp.column() : null, columns);
+    }
+
+    KeysetQueries queries(Relation relation, SourceDialect dialect) {
+        return new KeysetQueries(relation, filter, List.copyOf(key.values()), dialect);
     }
 }

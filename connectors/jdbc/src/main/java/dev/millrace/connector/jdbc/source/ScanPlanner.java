@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.query.KeyColumn;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
@@ -28,12 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param table null for the query
  * @param lostKey the columns of a former primary key that the records keep; else empty
  */
-record ScanPlanner(
-        SourceConfig config,
-        SourceDialect dialect,
-        @Nullable QualifiedName table,
-        Relation relation,
-        List<String> lostKey) {
+record ScanPlanner(SourceConfig config, @Nullable QualifiedName table, Relation relation, List<String> lostKey) {
 
     /**
      * Returns the scans.
@@ -168,7 +162,10 @@ record ScanPlanner(
             String furtherFilter,
             Instant taskStart) {
         KeyColumn time = timeKey(columns);
-        TimestampColumn timestamp = new TimestampColumn(time.kind(), config.connection.zone(), dialect);
+        TimestampColumn timestamp = new TimestampColumn(
+                time.kind(),
+                config.connection.zone(),
+                config.connection.dialect().reading());
         Map<String, KeyColumn> key = new LinkedHashMap<>(Map.of(OffsetFormat.TIMESTAMP, time));
         key.putAll(tieBreaker);
         Instant initial = config.initialTimestamp(taskStart);
@@ -210,7 +207,10 @@ record ScanPlanner(
         ColumnType type = columns.get(0).type();
         return new KeyColumn(
                 columns.stream().map(ResultColumn::name).collect(Collectors.joining("|")),
-                dialect.sortableMoment(columns.size() == 1 ? all : "COALESCE(" + all + ")"),
+                config.connection
+                        .dialect()
+                        .reading()
+                        .sortableMoment(columns.size() == 1 ? all : "COALESCE(" + all + ")"),
                 type.isDated() ? type.kind() : ColumnType.Kind.TIMESTAMP,
                 false);
     }

@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.AlteredException;
 import dev.millrace.connector.jdbc.source.scan.Scan;
-import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.time.InstantSource;
@@ -30,7 +29,7 @@ final class ScanScheduler {
     private final Deque<Source> turns = new ArrayDeque<>();
 
     /** Sources whose last query was refused. They get one more try: a table can be missing for a moment while it is altered. */
-    private final Set<String> refused = new HashSet<>();
+    private final Set<Term> refused = new HashSet<>();
 
     private long searchAtMs;
     private boolean turnHasFailed;
@@ -91,9 +90,7 @@ final class ScanScheduler {
         } catch (AlteredException e) {
             reopen(source);
         } catch (ConnectException e) {
-            throw Problem.from(e, source.name() + ": " + e.getMessage())
-                    .about(Term.table(source.topic()))
-                    .toException(e);
+            throw UnreadableException.about(source.name(), database, e);
         }
     }
 
@@ -118,9 +115,8 @@ final class ScanScheduler {
         }
         long pauseMs = Math.min(
                 FIRST_PAUSE_MS << Math.min(failures++, Integer.SIZE), config.getLong(ConnectionConfig.BACKOFF_MS));
-        String error = database.explain(failure);
-        database.contact().onRetry(this, "the database can't be read: " + error);
-        LOG.info("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, error);
+        database.contact().onRetry(this, database.problem("the database can't be read: ", failure));
+        LOG.info("Reading again: failures={} pauseMs={} error={}", failures, pauseMs, database.explain(failure));
         return pauseMs;
     }
 }

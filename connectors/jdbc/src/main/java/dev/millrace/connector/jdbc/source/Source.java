@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A table or the query, with its scans. A table's first round begins after those of its parents. Reading thread only. */
 final class Source {
 
-    private final String name;
-    private final String topic;
+    private final Term name;
     private final Following following;
     private final @Nullable TableName table;
     private final Set<TableName> references;
@@ -27,11 +27,11 @@ final class Source {
     private final Runnable afterFirstRound;
     private boolean hasBeenRead;
 
-    Source(Relation relation, String topic, Following following, List<Scan> scans, Runnable afterFirstRound) {
+    Source(RelationRecords records, List<Scan> scans, Runnable afterFirstRound) {
+        Relation relation = records.planner().relation();
         this.afterFirstRound = afterFirstRound;
-        this.name = relation.toString();
-        this.topic = topic;
-        this.following = following;
+        this.name = records.subject();
+        this.following = records.planner().following();
         this.table = relation.table();
         this.references = relation.parents();
         this.scans = scans;
@@ -73,12 +73,12 @@ final class Source {
         return String.join(".", table.parts()).toLowerCase(Locale.ROOT);
     }
 
-    String name() {
+    Term name() {
         return name;
     }
 
     String topic() {
-        return topic;
+        return name.name();
     }
 
     Following following() {

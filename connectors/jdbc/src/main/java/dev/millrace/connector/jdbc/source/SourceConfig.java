@@ -211,11 +211,6 @@ public final class SourceConfig extends AbstractConfig {
         return configs;
     }
 
-    /** Returns the tables in the catalog and schemas of the settings, with their types. */
-    Map<QualifiedName, String> listTables(Relations relations) {
-        return relations.list(getString(SourceSettings.CATALOG_PATTERN), getString(SourceSettings.SCHEMA_PATTERN));
-    }
-
     Relations relationsOf(Database database) {
         Dialect dialect = connection.dialect();
         return new Relations(

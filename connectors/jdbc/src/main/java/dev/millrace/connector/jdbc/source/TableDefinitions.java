@@ -10,6 +10,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.table.Constraint;
 import dev.millrace.rows.table.Sequence;
@@ -18,12 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.jdbi.v3.core.JdbiException;
@@ -51,14 +49,13 @@ final class TableDefinitions {
         this.engine = config.connection.dialect().engine();
     }
 
-    /** Takes the tables that a search has found, with their types, and those that are read. */
-    void onSearch(Map<QualifiedName, String> found, List<QualifiedName> selected) {
-        boolean isFirst = this.selected.isEmpty();
-        this.selected = selected;
+    void onSearch(Inheritance search) {
+        boolean isFirst = selected.isEmpty();
+        selected = search.tables();
         if (!isFirst || selected.isEmpty() || config.mode != SourceConfig.Mode.AUTO || !config.owns(selected.get(0))) {
             return;
         }
-        found.forEach((table, type) -> {
+        search.found().forEach((table, type) -> {
             if (type.matches("(MATERIALIZED )?VIEW|FOREIGN TABLE")
                     && !selected.contains(table)
                     && !config.tables.select(Map.of(table, "TABLE")).isEmpty()) {
@@ -66,13 +63,11 @@ final class TableDefinitions {
             }
         });
         if (isOn() && !selected.stream().allMatch(config.tables::names)) {
-            Set<String> schemas = selected.stream()
-                    .map(table -> table.name().parts())
-                    .filter(parts -> parts.size() > 1)
-                    .map(parts -> parts.get(0))
-                    .collect(Collectors.toCollection(TreeSet::new));
+            Stream<String> schemas = selected.stream()
+                    .flatMap(table -> Stream.ofNullable(table.name().schema()));
             try {
-                database.run(handle -> engine.addOthers(handle, schemas, omissions));
+                database.run(handle ->
+                        schemas.distinct().sorted().forEach(schema -> engine.addOthers(handle, schema, omissions)));
             } catch (JdbiException e) {
                 LOG.info("routines not listed: error={}", database.explain(e));
             }
@@ -94,25 +89,28 @@ final class TableDefinitions {
     }
 
     /** Returns the function that adds a table's definitions to a schema of its rows. */
-    UnaryOperator<Schema> of(@Nullable QualifiedName table, String topic) {
+    UnaryOperator<Schema> of(SourceRelation source) {
+        QualifiedName table = source.table();
         if (table == null || !isOn()) {
             return UnaryOperator.identity();
         }
         try {
-            return read(table.name(), topic)::addTo;
+            return read(table.name(), source.topic().name())::addTo;
         } catch (JdbiException e) {
             if (database.isTransient(e)) {
                 throw e;
             }
             // The rows can be copied without it, as from a server that only speaks the engine's protocol.
             Code.LEFT_OUT.warn(
-                    "Table {} is copied without its unreadable definition: {}", table.name(), database.explain(e));
+                    "Table {} is copied without its unreadable definition: {}",
+                    source.subject().as(table.toString()),
+                    database.explain(e));
             return UnaryOperator.identity();
         }
     }
 
     /** Returns the types of the columns of a view or a query, which have no definitions. */
-    Map<String, String> typesOf(Relation relation, Relations relations) {
+    Map<String, String> typesOf(Term subject, Relation relation, Relations relations) {
         try {
             return isOn() ? relations.typeNames(relation) : Map.of();
         } catch (JdbiException e) {
@@ -121,7 +119,7 @@ final class TableDefinitions {
             }
             Code.LEFT_OUT.warn(
                     "The types of {} can't be read, so a job in SQL takes enums as text: {}",
-                    relation,
+                    subject,
                     database.explain(e));
             return Map.of();
         }
@@ -204,6 +202,7 @@ final class TableDefinitions {
 
     /** Lists what was left out since the last call. A mirror that follows only logs it, since its warnings stay in its status. */
     void report() {
+        boolean hasViews = omissions.has("view") || omissions.has("materialized view");
         String list = omissions.take();
         if (list != null
                 && config.isMirror
@@ -213,7 +212,7 @@ final class TableDefinitions {
             Code.LEFT_OUT.warn(
                     "Left out of the copy: {}.{}",
                     list,
-                    list.contains("view ") ? " To copy a view's rows, name it among the tables." : "");
+                    hasViews ? " To copy a view's rows, name it among the tables." : "");
         }
     }
 }

@@ -1,19 +1,17 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.contract.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
-import org.jspecify.annotations.Nullable;
 
 /** Describes the records that a source writes, and reads none of them. */
 public final class TableDescriptions {
@@ -27,7 +25,7 @@ public final class TableDescriptions {
         this.tableTopics = new TableTopics(config, relations, offsets);
         this.config = config;
         this.relations = relations;
-        this.definitions = new TableDefinitions(config, relations.session().database());
+        this.definitions = new TableDefinitions(config, relations.database());
     }
 
     /**
@@ -47,34 +45,30 @@ public final class TableDescriptions {
 
     private List<Table> all() {
         if (config.query != null) {
-            return List.of(records(null, false, relations.ofQuery(config.query), config.topics.ofQuery())
-                    .description());
+            return List.of(describe(tableTopics.ofQuery(config.query), false));
         }
-        Map<QualifiedName, String> found = config.listTables(relations);
-        Inheritance inheritance = new Inheritance(config, relations, found, table -> false);
-        List<QualifiedName> tables = inheritance.tables();
-        definitions.onSearch(found, tables);
-        Map<QualifiedName, TopicNames.Topic> topics = tableTopics.of(tables);
-        List<Table> described = new ArrayList<>();
-        for (QualifiedName table : tables) {
-            Relation relation = inheritance.relationOf(table);
-            boolean isStored = "TABLE".equals(found.get(table));
-            // The first row of a view may take as long as all of them.
-            boolean isEmpty = isStored && !relations.hasRow(relation, "1 = 1");
-            described.add(records(table, isStored, relation, Objects.requireNonNull(topics.get(table)))
-                    .description()
-                    .withName(String.join(".", table.name().parts()))
-                    .withMayBeEmpty(isEmpty));
-        }
-        return described;
+        var inheritance = new Inheritance(config, relations);
+        definitions.onSearch(inheritance);
+        return tableTopics.of(inheritance).stream()
+                .map(source ->
+                        describe(source, "TABLE".equals(inheritance.found().get(source.table()))))
+                .toList();
     }
 
-    private RelationRecords records(
-            @Nullable QualifiedName table, boolean isStored, Relation relation, TopicNames.Topic topic) {
-        ScanPlanner planner = tableTopics.planner(table, relation);
+    private Table describe(SourceRelation source, boolean isStored) {
+        ScanPlanner planner = tableTopics.planner(source);
         planner.plan(Instant.EPOCH); // A task may leave out a table that this refuses.
-        UnaryOperator<Schema> defined = definitions.of(table, topic.name());
-        Map<String, String> types = isStored ? Map.of() : definitions.typesOf(relation, relations);
-        return RelationRecords.of(planner, topic, rows -> DefinedTable.withTypeNames(defined.apply(rows), types));
+        Relation relation = planner.relation();
+        UnaryOperator<Schema> defined = definitions.of(source);
+        Map<String, String> types = isStored ? Map.of() : definitions.typesOf(source.subject(), relation, relations);
+        var records =
+                RelationRecords.of(planner, source, rows -> DefinedTable.withTypeNames(defined.apply(rows), types));
+        Table table = records.factory().describe(records.schema());
+        TableName name = relation.table();
+        // The first row of a view may take as long as all of them.
+        boolean isEmpty = isStored && !relations.hasRow(relation, "1 = 1");
+        return name == null
+                ? table
+                : table.withName(String.join(".", name.parts())).withMayBeEmpty(isEmpty);
     }
 }

@@ -1,26 +1,24 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
-import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.query.Relations;
-import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -79,8 +77,7 @@ final class TableDiscovery {
             refreshTables();
             factory.storeTopics();
         } else if (needsOpening(null)) {
-            String query = config.query;
-            sources.put(null, open(null, () -> relations.ofQuery(query), config.topics.ofQuery()));
+            sources.put(null, open(factory.topics().ofQuery(config.query)));
         }
         outdated.clear();
         ordered = Source.parentsFirst(sources.values());
@@ -105,7 +102,7 @@ final class TableDiscovery {
     }
 
     /** A mirror would take the unread rows for deleted ones. */
-    private void requireSteady(String name) {
+    private void requireSteady(Object name) {
         if (config.isMirror) {
             throw new RetriableException(
                     name + " was dropped or altered while it was read, so all tables are read again");
@@ -118,7 +115,7 @@ final class TableDiscovery {
 
     /** A task can't tell a second run from a restart, after which a finished copy must not overwrite its targets. */
     private void warnOfFinishedTables() {
-        List<String> finished =
+        List<Term> finished =
                 ordered.stream().filter(Source::isFinished).map(Source::name).toList();
         if (!finished.isEmpty()) {
             warn(Code.LEFT_OUT.of(
@@ -153,34 +150,34 @@ final class TableDiscovery {
                 .toList();
     }
 
-    static String listed(List<?> tables) {
-        return tables.size() > LISTED_TABLES_MAX
-                ? tables.subList(0, LISTED_TABLES_MAX) + " and more"
-                : tables.toString();
+    /** Lists the first tables. Those that are terms stay terms. */
+    static Text listed(List<?> tables) {
+        Object[] parts = tables.stream()
+                .limit(LISTED_TABLES_MAX)
+                .flatMap(table -> Stream.of(", ", table))
+                .skip(1)
+                .toArray();
+        return Text.of("[", Text.of(parts), tables.size() > LISTED_TABLES_MAX ? "] and more" : "]");
     }
 
     private void refreshTables() {
         Inheritance inheritance = select();
-        List<QualifiedName> selected = inheritance.tables();
+        List<SourceRelation> selected = factory.topics().of(inheritance);
         watch(inheritance);
-        Map<QualifiedName, TopicNames.Topic> topicsOfTables = factory.topics().of(selected);
-        for (QualifiedName table : List.copyOf(sources.keySet())) {
-            if (!topicsOfTables.containsKey(table)) {
-                onDropped(Objects.requireNonNull(table));
-            }
-        }
+        Set<@Nullable QualifiedName> gone = new LinkedHashSet<>(sources.keySet());
+        inheritance.tables().forEach(gone::remove);
+        gone.forEach(table -> onDropped(Objects.requireNonNull(table)));
         List<KafkaException> refusals = new ArrayList<>();
-        for (QualifiedName table : selected) {
+        for (SourceRelation each : selected) {
+            QualifiedName table = Objects.requireNonNull(each.table());
             if (config.reads(table) && needsOpening(table)) {
-                tryOpen(table, inheritance, topicsOfTables, refusals)
-                        .ifPresentOrElse(source -> onFound(table, source), () -> sources.remove(table));
+                tryOpen(each, refusals).ifPresentOrElse(source -> onFound(table, source), () -> sources.remove(table));
             }
         }
         if (!started
                 && sources.isEmpty()
                 && !refusals.isEmpty()
-                && selected.stream().allMatch(table -> tryOpen(table, inheritance, topicsOfTables, refusals)
-                        .isEmpty())) {
+                && selected.stream().allMatch(each -> tryOpen(each, refusals).isEmpty())) {
             throw refusals.get(0);
         }
     }
@@ -189,7 +186,7 @@ final class TableDiscovery {
     private void watch(Inheritance inheritance) {
         List<QualifiedName> own =
                 inheritance.tables().stream().filter(config::owns).toList();
-        warningsOf(inheritance, own, relations).forEach(this::warn);
+        inheritance.warnings(own, factory.topics()).forEach(this::warn);
         for (QualifiedName table : own) {
 
             if (sources.containsKey(table) && inheritance.hasOwnRowsOnly(table) != withOwnRowsOnly.contains(table)) {
@@ -197,26 +194,6 @@ final class TableDiscovery {
             }
         }
         withOwnRowsOnly = own.stream().filter(inheritance::hasOwnRowsOnly).collect(Collectors.toSet());
-    }
-
-    static List<Problem> warningsOf(Inheritance inheritance, List<QualifiedName> tables, Relations relations) {
-        List<Problem> warnings = new ArrayList<>();
-        Set<TableName> restricted = relations.restricted();
-        for (QualifiedName table : tables) {
-            if (restricted.contains(table.name())) {
-                warnings.add(Code.LEFT_OUT.of(
-                        "Table {} has row-level security, so only the rows that its policies show to this user are read; for all"
-                                + " rows, connect as a user with BYPASSRLS",
-                        table));
-            }
-        }
-        if (!inheritance.unreadChildren().isEmpty()) {
-            warnings.add(Code.LEFT_OUT.of(
-                    "The rows of {} are not read: their parent is read without its children, since one of those is read too;"
-                            + " select all children, or none",
-                    listed(inheritance.unreadChildren())));
-        }
-        return warnings;
     }
 
     /** The lack of a table that the user has named is an outage. Others may come and go. */
@@ -229,7 +206,7 @@ final class TableDiscovery {
                 .about(Term.table(Objects.requireNonNull(sources.get(table)).topic()));
         gone.raise();
         if (config.tables.names(table) && !config.readsOnce()) {
-            contact().onRetry(table, gone);
+            relations.database().contact().onRetry(table, gone);
         }
         sources.remove(table);
         dropped.add(table);
@@ -238,26 +215,24 @@ final class TableDiscovery {
     private void onFound(QualifiedName table, Source source) {
         sources.put(table, source);
         if (dropped.remove(table)) {
-            contact().onSuccess(table);
+            relations.database().contact().onSuccess(table);
             Problem.of(Code.MISSING_TABLE, Term.table(source.topic())).withdraw();
             warn(Code.STALE_OFFSETS.of(
-                    "Table {} is back, and continues at its offset; if it has other rows, reset that offset", table));
+                    "Table {} is back, and continues at its offset; if it has other rows, reset that offset",
+                    factory.topics().term(table)));
         }
     }
 
-    private Contact contact() {
-        return relations.session().database().contact();
-    }
-
     private Inheritance select() {
-        Map<QualifiedName, String> found = config.listTables(relations);
+        Inheritance inheritance = new Inheritance(config, relations, factory::isBegun);
+        Map<QualifiedName, String> found = inheritance.found();
         if (!started && config.readsOnce()) {
             config.tables.requireMatches(found);
         }
         List<QualifiedName> all = config.tables.candidates(found);
-        Inheritance inheritance = new Inheritance(config, relations, found, factory::isBegun);
+
         List<QualifiedName> selected = inheritance.tables();
-        factory.definitions().onSearch(found, selected);
+        factory.definitions().onSearch(inheritance);
         List<String> missing = config.tables.missing(all);
         if (selected.isEmpty()) {
             String known = "the database has " + listed(all);
@@ -273,40 +248,34 @@ final class TableDiscovery {
         }
         if (!started) {
             missing.forEach(name -> warn(Code.MISSING_TABLE.of(
-                    "Table {} does not exist yet; create it, or correct {table.whitelist}", Printable.line(name))));
+                    "Table {} does not exist yet; create it, or correct {table.whitelist}",
+                    Term.table(name).as(Printable.line(name)))));
         }
         return inheritance;
     }
 
     /** A table that the user has not named, and that lacks a column or a right, does not stop the others. The mode auto is for copies, and leaves out none. */
-    private Optional<Source> tryOpen(
-            QualifiedName table,
-            Inheritance inheritance,
-            Map<QualifiedName, TopicNames.Topic> topicsOfTables,
-            List<KafkaException> refusals) {
+    private Optional<Source> tryOpen(SourceRelation source, List<KafkaException> refusals) {
         try {
-            return Optional.of(open(
-                    table, () -> inheritance.relationOf(table), Objects.requireNonNull(topicsOfTables.get(table))));
+            return Optional.of(open(source));
         } catch (SettingException | UnreadableException e) {
             if (config.tables.isByName() || config.mode == SourceConfig.Mode.AUTO) {
                 throw e;
             }
             warn(Code.LEFT_OUT.of(
-                    "Table {} is left out; correct this, or name it in {table.blacklist}: {}", table, Problem.from(e)));
+                    "Table {} is left out; correct this, or name it in {table.blacklist}: {}",
+                    source.subject().as(String.valueOf(source.table())),
+                    Problem.from(e)));
             refusals.add(e);
             return Optional.empty();
         }
     }
 
-    private Source open(@Nullable QualifiedName table, Supplier<Relation> relation, TopicNames.Topic topic) {
-        String name = table == null ? "the query" : "table " + table;
-        Database database = relations.session().database();
+    private Source open(SourceRelation source) {
         try {
-            return factory.open(table, relation.get(), topic);
-        } catch (JdbiException e) {
-            throw database.isTransient(e) ? e : new UnreadableException(name, database, e);
-        } catch (ConnectException e) {
-            throw new ConnectException(name + ": " + e.getMessage(), e);
+            return factory.open(source);
+        } catch (JdbiException | ConnectException e) {
+            throw UnreadableException.about(source.subject(), relations.database(), e);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.millrace.connector.jdbc.source;
 
 import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.source.query.HeapShare;
-import dev.millrace.connector.jdbc.source.query.KeysetQueries;
 import dev.millrace.connector.jdbc.source.query.KeysetRows;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.source.query.Session;
@@ -79,14 +78,8 @@ final class TableLoader implements AutoCloseable {
                 open.session().beginWith(snapshot);
                 try {
                     read(open, load);
-                } catch (JdbiException e) {
-                    Database database = open.session().database();
-                    throw database.isTransient(e)
-                            ? e
-                            : new UnreadableException(
-                                    load.records().planner().relation().toString(), database, e);
-                } catch (ConnectException e) {
-                    throw new ConnectException(load.records().planner().relation() + ": " + e.getMessage(), e);
+                } catch (JdbiException | ConnectException e) {
+                    throw UnreadableException.about(load.records().subject(), open.database(), e);
                 }
             }
         });
@@ -97,8 +90,7 @@ final class TableLoader implements AutoCloseable {
         Session session = open.session();
         ScanPlan plan = records.planner().plan(Instant.EPOCH).get(0);
         Map<String, String> partition = plan.partitions().get(0);
-        var queries = new KeysetQueries(
-                records.planner().relation(), null, List.copyOf(plan.key().values()), session.dialect());
+        var queries = plan.queries(records.planner().relation(), session.dialect());
         OffsetFormat offsets = plan.offsetFormat(List.of());
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
         var cursor = new Cursor(
@@ -114,7 +106,7 @@ final class TableLoader implements AutoCloseable {
         }
         session.beginWith(List.of()); // Leaves the snapshot: its queries obey the present policies.
         records.planner().requireLostKey(open);
-        security.check(open, records.planner().relation(), records.topic().name());
+        security.check(open, records);
         boolean isEmpty = load.progress().isEmpty() && !records.factory().hasMadeRows();
         if (isEmpty
                 && config.getBoolean(SourceSettings.TABLE_DEFINITIONS)
@@ -149,7 +141,7 @@ final class TableLoader implements AutoCloseable {
         cancel();
         thread.execute(() -> {
             if (relations != null) {
-                relations.session().database().close();
+                relations.database().close();
             }
         });
         thread.shutdown();

@@ -11,6 +11,7 @@ import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,11 +54,12 @@ final class TableTopics {
     }
 
     /**
-     * Returns the topics of all tables that the settings select.
+     * Returns all tables that the settings select, with their topics.
      *
      * @throws SettingException for tables that would share a topic
      */
-    Map<QualifiedName, Topic> of(List<QualifiedName> tables) {
+    List<SourceRelation> of(Inheritance selection) {
+        List<QualifiedName> tables = selection.tables();
         if (!chooses) {
             claims.clear();
         }
@@ -71,7 +73,18 @@ final class TableTopics {
                     .sorted(Comparator.comparingInt(List::size)) // The table a_b gets its target before a.b.
                     .forEach(this::settle);
         }
-        return tables.stream().collect(Collectors.toMap(table -> table, this::topicOf));
+        return tables.stream()
+                .map(table -> new SourceRelation(table, topicOf(table), () -> selection.relationOf(table)))
+                .toList();
+    }
+
+    SourceRelation ofQuery(String query) {
+        return new SourceRelation(null, new Topic(names.prefix(), null, ""), () -> relations.ofQuery(query));
+    }
+
+    /** Returns a table's name as the subject of a problem. */
+    Term term(QualifiedName table) {
+        return Term.table(topicOf(table).name()).as(table.toString());
     }
 
     /** Returns the offsets of the claims that have changed since the last call. They must be stored before their tables' rows. */
@@ -91,13 +104,10 @@ final class TableTopics {
      * Returns the planner of a table's records. A mirrored table that has lost its primary key, as during a restore, keeps that as
      * their key while it tells the rows apart.
      */
-    ScanPlanner planner(@Nullable QualifiedName table, Relation relation) {
-        return new ScanPlanner(
-                config,
-                relations.session().dialect(),
-                table,
-                relation,
-                table == null ? List.of() : lostKey(table, relation));
+    ScanPlanner planner(SourceRelation source) {
+        QualifiedName table = source.table();
+        Relation relation = source.relation().get();
+        return new ScanPlanner(config, table, relation, table == null ? List.of() : lostKey(table, relation));
     }
 
     /** Returns the name that a table had before a change of its letter case; null without such a change. */

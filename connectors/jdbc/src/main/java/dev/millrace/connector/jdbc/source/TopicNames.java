@@ -46,10 +46,6 @@ record TopicNames(String prefix, String format, boolean keepsNames, TableFilter 
         }
     }
 
-    Topic ofQuery() {
-        return new Topic(prefix, null, "");
-    }
-
     /** The forms of a topic's name. Each but the first is for a table whose name another one has too. */
     enum Form {
         PLAIN,

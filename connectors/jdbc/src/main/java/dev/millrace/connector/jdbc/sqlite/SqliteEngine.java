@@ -37,7 +37,7 @@ final class SqliteEngine extends Engine {
     private record Index(String name, boolean unique, boolean partial, String sql) {}
 
     SqliteEngine(Dialect dialect) {
-        super(dialect, new SqlTokens.Syntax("'\"`[", false));
+        super(dialect, new SqlTokens.Syntax("'\"`[", false), OPTIONS);
     }
 
     @Override
@@ -66,10 +66,7 @@ final class SqliteEngine extends Engine {
     }
 
     private static String statement(Handle handle, String name) {
-        return handle.select("SELECT sql FROM sqlite_master WHERE name = ?", name)
-                .mapTo(String.class)
-                .findFirst()
-                .orElse("");
+        return value(handle, "SELECT sql FROM sqlite_master WHERE name = ?", name);
     }
 
     private List<Token> tokens(String sql) {
@@ -139,12 +136,8 @@ final class SqliteEngine extends Engine {
     }
 
     private static Sequence sequence(Handle handle, String table, boolean counts) {
-        long last = counts
-                ? handle.select("SELECT seq FROM sqlite_sequence WHERE name = ?", table)
-                        .mapTo(Long.class)
-                        .findFirst()
-                        .orElse(0L)
-                : 0;
+        String query = "SELECT coalesce(max(CAST(seq AS INTEGER)), 0) FROM sqlite_sequence WHERE name = ?";
+        long last = counts ? Long.parseLong(value(handle, query, table)) : 0;
         return new Sequence(Sequence.Kind.IDENTITY, "", "", counts ? AUTOINCREMENT : "", last);
     }
 
@@ -179,9 +172,7 @@ final class SqliteEngine extends Engine {
                 .map((row, context) -> new Index(text(row, 1), row.getBoolean(2), row.getBoolean(3), text(row, 4)))
                 .list();
         for (Index index : indexes) {
-            List<String> columns = handle.select("SELECT name FROM pragma_index_info(?) ORDER BY seqno", index.name())
-                    .map((row, context) -> text(row, 1))
-                    .list();
+            List<String> columns = texts(handle, "SELECT name FROM pragma_index_info(?) ORDER BY seqno", index.name());
             boolean isPlain = !columns.contains("") && !(index.unique() && index.partial());
             String own = tokens(index.sql()).stream()
                     .filter(Token::isGroup)
@@ -213,9 +204,7 @@ final class SqliteEngine extends Engine {
     }
 
     private static List<String> primaryKey(Handle handle, String table) {
-        return handle.select("SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table)
-                .mapTo(String.class)
-                .list();
+        return texts(handle, "SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table);
     }
 
     /** A key may spell its parent in any case. */
@@ -247,15 +236,8 @@ final class SqliteEngine extends Engine {
     }
 
     @Override
-    public boolean areOptions(String sql) {
-        return OPTIONS.matcher(sql).matches();
-    }
-
-    @Override
     public String databaseId(Handle handle) {
-        return handle.select("SELECT file FROM pragma_database_list WHERE name = 'main'")
-                .mapTo(String.class)
-                .one();
+        return value(handle, "SELECT file FROM pragma_database_list WHERE name = 'main'");
     }
 
     @Override
@@ -332,11 +314,10 @@ final class SqliteEngine extends Engine {
                     new SQLException(at < 0 ? "the table was made again" : "its foreign keys are enforced"));
         }
         at = sql.indexOf(declared, at);
-        List<String> others = handle.select(
-                        "SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table' AND sql IS NOT NULL",
-                        table.table())
-                .mapTo(String.class)
-                .list();
+        List<String> others = texts(
+                handle,
+                "SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table' AND sql IS NOT NULL",
+                table.table());
         List<String> columns = handle.select("SELECT name FROM pragma_table_info(?)", table.table())
                 .mapTo(String.class)
                 .map(dialect::quote)

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.mysql.log;
 import com.github.shyiko.mysql.binlog.event.deserialization.ColumnType;
 import dev.millrace.connector.jdbc.source.log.LogEvent;
 import dev.millrace.connector.jdbc.source.log.LoggedTable;
+import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,10 @@ final class RowDecoder {
             values.add(decoding.decoder(column, format));
         }
         return new RowDecoder(table, places, formats, values);
+    }
+
+    Term subject() {
+        return table.rows().subject().as(table.name().toString());
     }
 
     /** A session can choose to log only parts of its rows. */

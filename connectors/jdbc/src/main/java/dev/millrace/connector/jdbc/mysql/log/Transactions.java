@@ -247,7 +247,7 @@ final class Transactions {
                 hasWarnedOfPartialRows = true;
                 Code.NO_CHANGE_LOG.warn(
                         "A table is read again whenever the binary log has only parts of its rows, which has happened to {}; let the server and all sessions keep binlog_row_image = 'FULL', without PARTIAL_JSON",
-                        map.table());
+                        decoder.subject());
             }
             open = null;
         } else if (rows.remainingBytes() == 0) {

@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +60,7 @@ public final class HeapShare implements AutoCloseable {
      *
      * @throws CancellationException when the task stops meanwhile
      */
-    void takeTurn(Relation relation) {
+    void takeTurn(Term relation) {
         try {
             for (long waitedMs = 0; !hasTurn; waitedMs += STOP_CHECK_MS) {
                 if (isStopped.getAsBoolean()) {

@@ -138,7 +138,7 @@ public final class KeysetRows implements SortedRows {
                     bytes / 1e6,
                     HeapShare.ROW_BYTES_MAX / 1e6));
         }
-        heap.takeTurn(queries.relation());
+        heap.takeTurn(reader.subject());
     }
 
     private void warnOfLargeGroup() {
@@ -147,7 +147,7 @@ public final class KeysetRows implements SortedRows {
             Code.MISSING_KEY.warn(
                     "Many rows of {} have no key that tells them apart, so a failure among them repeats some; add a primary"
                             + " key, or set {pk.fields}",
-                    queries.relation());
+                    reader.subject());
         }
     }
 

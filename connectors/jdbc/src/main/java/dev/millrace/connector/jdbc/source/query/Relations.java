@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.query;
 
 import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
@@ -76,6 +77,10 @@ public record Relations(Session session, Dialect dialect) {
 
     public Catalog catalog() {
         return session.database().catalog();
+    }
+
+    public Database database() {
+        return session.database();
     }
 
     public Relation ofQuery(String query) {

@@ -5,13 +5,14 @@ import dev.millrace.connector.jdbc.dialect.Matrix;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.SpecialDate;
-import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.FieldSetter;
 import dev.millrace.rows.connect.JsonWriter;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Times;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -51,7 +52,8 @@ public final class RowReader {
     /** @param loss null for a value that no value of the field comes near */
     private record Warning(String column, @Nullable Loss loss) {}
 
-    private final @Nullable TableName table;
+    private final Term subject;
+    private final @Nullable String schemaName;
     private final Set<String> keyColumns;
     private final SqlTypes sqlTypes;
     private final TypeMapping mapping;
@@ -71,14 +73,15 @@ public final class RowReader {
     /**
      * Creates the reader.
      *
-     * @param table null for a query
+     * @param schemaName null for a query
      * @param keyColumns tell rows apart, so a changed value could merge two rows in a target
      * @param relaxes whether the fields of all other columns are optional
      * @param readsAsStored whether values of SQLite keep their stored type, for a copy that mixes types too
      * @param described adds what the catalog tells to the schema of rows
      */
     public RowReader(
-            @Nullable TableName table,
+            Term subject,
+            @Nullable String schemaName,
             Set<String> keyColumns,
             Dialect dialect,
             TypeMapping mapping,
@@ -88,7 +91,8 @@ public final class RowReader {
         this.described = described;
         this.readsAsStored = readsAsStored;
         this.relaxes = relaxes;
-        this.table = table;
+        this.subject = subject;
+        this.schemaName = schemaName;
         this.keyColumns = keyColumns;
         this.sqlTypes = dialect.types();
         this.hasZeroDates = dialect.hasZeroDates();
@@ -98,6 +102,11 @@ public final class RowReader {
     /** Prepares to read a result that begins with these columns. The table may have been altered since the last one. */
     public void begin(List<ResultColumn> columns) {
         declared = declaredShape(columns);
+    }
+
+    /** Returns the table or query as the subject of a problem. */
+    public Term subject() {
+        return subject;
     }
 
     public boolean readsAsStored() {
@@ -204,7 +213,7 @@ public final class RowReader {
         if (readsAsStored || !warnings.add(new Warning(column.name(), loss))) {
             return;
         }
-        String name = Printable.line(column.name()) + " of " + (table == null ? "the query" : "table " + table);
+        Text name = Text.of(Term.column(column.name()).as(Printable.line(column.name())), " of ", subject);
         if (loss == null) {
             Code.CHANGED_VALUE.warn(
                     "Column {} has values that its field can't hold, so their records have another type for it; convert the"
@@ -234,7 +243,7 @@ public final class RowReader {
     }
 
     private Shape newShape(List<Slot> slots) {
-        SchemaBuilder struct = SchemaBuilder.struct().name(table == null ? null : table.table());
+        SchemaBuilder struct = SchemaBuilder.struct().name(schemaName);
         List<FieldType> types = new ArrayList<>();
         for (Slot slot : slots) {
             ResultColumn column = slot.column();

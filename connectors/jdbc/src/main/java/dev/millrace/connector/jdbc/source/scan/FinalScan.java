@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.scan;
 
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FinalScan implements Scan {
 
-    private final String name;
+    private final Term name;
     private final Scan settled;
     private final Cursor cursor;
     private final @Nullable Function<Position, Scan> scanAfter;
@@ -22,7 +23,7 @@ public final class FinalScan implements Scan {
      * @param settled reads up to the watermark with the cursor, in one round
      * @param scanAfter reads the rows after a position, which the next run reads again; null if they must not be repeated
      */
-    public FinalScan(String name, Scan settled, Cursor cursor, @Nullable Function<Position, Scan> scanAfter) {
+    public FinalScan(Term name, Scan settled, Cursor cursor, @Nullable Function<Position, Scan> scanAfter) {
         this.name = name;
         this.settled = settled;
         this.cursor = cursor;

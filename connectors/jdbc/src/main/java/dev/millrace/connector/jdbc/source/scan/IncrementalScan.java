@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.scan;
 
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class IncrementalScan implements Scan {
 
     private record Round(Range range, TransactionBarrier barrier) {}
 
-    private final String name;
+    private final Term name;
     private final Cursor cursor;
     private final Watermark watermark;
     private final Supplier<TransactionBarrier> barriers;
@@ -38,7 +39,7 @@ public final class IncrementalScan implements Scan {
     private @Nullable String warnedCause;
 
     public IncrementalScan(
-            String name,
+            Term name,
             Cursor cursor,
             Watermark watermark,
             Supplier<TransactionBarrier> barriers,

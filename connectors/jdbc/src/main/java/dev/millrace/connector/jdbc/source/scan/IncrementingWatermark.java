@@ -1,12 +1,13 @@
 package dev.millrace.connector.jdbc.source.scan;
 
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a round at the highest committed value: all lower ones have been handed out already. */
 public final class IncrementingWatermark implements Watermark {
 
-    private final String name;
+    private final Term name;
     private final SortedRows rows;
     private boolean watchesForRestart;
 
@@ -15,7 +16,7 @@ public final class IncrementingWatermark implements Watermark {
      *
      * @param watchesForRestart whether to warn once when the highest value is below the position
      */
-    public IncrementingWatermark(String name, SortedRows rows, boolean watchesForRestart) {
+    public IncrementingWatermark(Term name, SortedRows rows, boolean watchesForRestart) {
         this.name = name;
         this.rows = rows;
         this.watchesForRestart = watchesForRestart;

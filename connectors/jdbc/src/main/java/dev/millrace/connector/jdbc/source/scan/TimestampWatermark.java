@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.source.scan;
 
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,7 +13,7 @@ public final class TimestampWatermark implements Watermark {
     /** More than clocks differ, and less than time zones do. */
     private static final Duration FUTURE = Duration.ofMinutes(10);
 
-    private final String name;
+    private final Term name;
     private final SortedRows rows;
     private final TimestampColumn column;
     private final InstantSource databaseClock;
@@ -21,7 +22,7 @@ public final class TimestampWatermark implements Watermark {
 
     /** @param waitsForFuture whether the scan goes on, so that a warning should name rows that it will wait for long */
     public TimestampWatermark(
-            String name,
+            Term name,
             SortedRows rows,
             TimestampColumn column,
             InstantSource databaseClock,
