@@ -27,7 +27,7 @@ public record UrlSettings(String database, Map<String, String> credentials, List
      *
      * @param written as it stands in the URL
      */
-    record Setting(String written, String name, String value) {}
+    public record Setting(String written, String name, String value) {}
 
     private static final Set<String> CREDENTIALS = Set.of("user", "password");
 
@@ -38,13 +38,9 @@ public record UrlSettings(String database, Map<String, String> credentials, List
         List<Setting> settings = new ArrayList<>();
         if (question >= 0) {
             for (String written : url.substring(question + 1).split("&")) {
-                int equals = written.indexOf('=');
-                String value = written.substring(equals + 1);
-                if (equals < 0) {
-                    settings.add(new Setting(written, written, ""));
-                } else {
-                    settings.add(new Setting(written, written.substring(0, equals), decodes ? decoded(value) : value));
-                }
+                String[] sides = written.split("=", 2);
+                String value = sides.length > 1 ? sides[1] : "";
+                settings.add(new Setting(written, sides[0], decodes ? decoded(value) : value));
             }
         }
         Map<String, String> credentials = new HashMap<>();

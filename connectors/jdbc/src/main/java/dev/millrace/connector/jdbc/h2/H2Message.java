@@ -3,6 +3,8 @@ package dev.millrace.connector.jdbc.h2;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Removes values and the statement from an H2 message. H2 writes a sentence with quoted parts, first in the user's language
@@ -11,7 +13,9 @@ import java.util.List;
  */
 final class H2Message {
 
-    private static final String STATEMENT = "; SQL statement:";
+    /** A quoted part, in which a quote is doubled, or another character before the statement and the code. */
+    private static final Pattern PIECE =
+            Pattern.compile("(?s)\\G(?:\"((?:[^\"]++|\"\")*+)\"?|(?!; SQL statement:| \\[).)");
 
     /** The English sentence with its quoted parts. */
     private final StringBuilder sentence = new StringBuilder();
@@ -19,40 +23,18 @@ final class H2Message {
     private final List<String> parts = new ArrayList<>();
 
     private H2Message(String message) {
-        int i = 0;
-        while (i < message.length() && !message.startsWith(STATEMENT, i) && !message.startsWith(" [", i)) {
-            char c = message.charAt(i);
-            if (c == '"') {
-                i = readPart(message, i + 1);
+        for (Matcher piece = PIECE.matcher(message); piece.find(); ) {
+            if (piece.group(1) != null) {
+                String part = piece.group(1).replace("\"\"", "\"");
+                parts.add(part);
+                sentence.append('"').append(part).append('"');
+            } else if (piece.group().equals("\n")) {
+                sentence.setLength(0);
+                parts.clear();
             } else {
-                if (c == '\n') {
-                    sentence.setLength(0);
-                    parts.clear();
-                } else {
-                    sentence.append(c);
-                }
-                i++;
+                sentence.append(piece.group());
             }
         }
-    }
-
-    /** Reads a quoted part, in which a quote is doubled. Returns the index after it. */
-    private int readPart(String message, int start) {
-        StringBuilder part = new StringBuilder();
-        int i = start;
-        while (i < message.length()) {
-            if (message.charAt(i) == '"') {
-                i++;
-                if (i == message.length() || message.charAt(i) != '"') {
-                    break;
-                }
-            }
-            part.append(message.charAt(i));
-            i++;
-        }
-        parts.add(part.toString());
-        sentence.append('"').append(part).append('"');
-        return i;
     }
 
     static String of(SQLException failure) {

@@ -1,10 +1,13 @@
 package dev.millrace.connector.jdbc.h2;
 
-import java.util.ArrayList;
+import dev.millrace.connector.jdbc.dialect.UrlSettings.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +15,9 @@ import org.jspecify.annotations.Nullable;
  * the next character.
  *
  * @param database everything before the first semicolon; never contains a password
+ * @param settings with their names in upper case
  */
 record H2Url(String database, List<Setting> settings) {
-
-    /**
-     * A setting.
-     *
-     * @param written as it stands in the URL
-     * @param name in upper case
-     */
-    record Setting(String written, String name, String value) {}
 
     /** Settings whose value is SQL or a class to load. */
     private static final Set<String> RUNNING_CODE = Set.of(
@@ -34,42 +30,18 @@ record H2Url(String database, List<Setting> settings) {
 
     private static final Set<String> CREDENTIALS = Set.of("USER", "PASSWORD");
 
+    private static final Pattern SETTING = Pattern.compile("(?s)(?:[^;\\\\]++|\\\\.?)++");
+
     static H2Url of(String url) {
-        int end = url.indexOf(';');
-        if (end < 0) {
-            return new H2Url(url, List.of());
-        }
-        List<Setting> settings = new ArrayList<>();
-        int start = end + 1;
-        for (int i = start; i <= url.length(); i++) {
-            if (i == url.length() || url.charAt(i) == ';') {
-                if (i > start) {
-                    settings.add(setting(url.substring(start, i)));
-                }
-                start = i + 1;
-            } else if (url.charAt(i) == '\\' && i + 1 < url.length()) {
-                i++;
-            }
-        }
-        return new H2Url(url.substring(0, end), settings);
+        String database = url.split(";", 2)[0];
+        Stream<MatchResult> settings =
+                SETTING.matcher(url.substring(database.length())).results();
+        return new H2Url(database, settings.map(found -> setting(found.group())).toList());
     }
 
     private static Setting setting(String written) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < written.length(); i++) {
-            if (written.charAt(i) == '\\' && i + 1 < written.length()) {
-                i++;
-            }
-            text.append(written.charAt(i));
-        }
-        int equals = text.indexOf("=");
-        return equals < 0
-                ? new Setting(written, upper(text.toString()), "")
-                : new Setting(written, upper(text.substring(0, equals)), text.substring(equals + 1));
-    }
-
-    private static String upper(String name) {
-        return name.strip().toUpperCase(Locale.ROOT);
+        String[] sides = written.replaceAll("(?s)\\\\(.)", "$1").split("=", 2);
+        return new Setting(written, sides[0].strip().toUpperCase(Locale.ROOT), sides.length > 1 ? sides[1] : "");
     }
 
     /** Returns the value of a setting, or null. */

@@ -241,39 +241,23 @@ final class SinkOffsets {
     }
 
     private Map<TopicPartition, Stored> read(Handle handle) {
-        Map<TopicPartition, Mark> marks = new HashMap<>();
+        String query = dialect.select(table, columns.subList(1, columns.size()), columns.subList(0, 1));
         Map<TopicPartition, Set<Long>> waiting = new HashMap<>();
-        Map<TopicPartition, String> otherTables = new HashMap<>();
-        handle.createQuery(dialect.select(table, columns.subList(1, columns.size()), columns.subList(0, 1)))
-                .bind(0, connector)
-                .map((row, context) -> {
-                    TopicPartition name = new TopicPartition(row.getString(1), row.getInt(2));
-                    String target = optional(row, 0);
-                    if (target != null && !target.equals(target(name.topic()))) {
-                        otherTables.put(name, target);
-                    }
-                    long next = row.getLong(3);
-                    long timestamp = row.getLong(4);
-                    Long last = row.wasNull() ? null : timestamp;
-                    return Map.entry(
-                            name, new Mark(next, last, optional(row, 1), RecordDigest.parse(optional(row, 2))));
-                })
-                .forEach(row -> {
-                    String topic = row.getKey().topic();
-                    int end = topic.indexOf(WAITS_AT);
-                    if (end < 0) {
-                        marks.put(row.getKey(), row.getValue());
-                    } else {
-                        TopicPartition partition = new TopicPartition(
-                                topic.substring(0, end), row.getKey().partition());
-                        waiting.computeIfAbsent(partition, absent -> new HashSet<>())
-                                .add(row.getValue().next());
-                    }
-                });
-        Map<TopicPartition, Stored> stored = new HashMap<>();
-        marks.forEach((partition, mark) -> stored.put(
-                partition, new Stored(mark, waiting.getOrDefault(partition, Set.of()), otherTables.get(partition))));
-        return stored;
+        return handle.select(query, connector).reduceResultSet(new HashMap<>(), (stored, row, context) -> {
+            String name = row.getString(1);
+            int end = name.indexOf(WAITS_AT);
+            var partition = new TopicPartition(end < 0 ? name : name.substring(0, end), row.getInt(2));
+            Set<Long> offsets = waiting.computeIfAbsent(partition, absent -> new HashSet<>());
+            if (end >= 0) {
+                offsets.add(row.getLong(3));
+                return stored;
+            }
+            Long timestamp = row.getObject(4) == null ? null : row.getLong(4);
+            var mark = new Mark(row.getLong(3), timestamp, optional(row, 1), RecordDigest.parse(optional(row, 2)));
+            String written = optional(row, 0);
+            stored.put(partition, new Stored(mark, offsets, target(name).equals(written) ? null : written));
+            return stored;
+        });
     }
 
     /** Notes waiting records in the transaction that moves the marks past them. */

@@ -1,6 +1,5 @@
 package dev.millrace.connector.jdbc.source;
 
-import dev.millrace.connector.jdbc.source.query.Relation;
 import dev.millrace.connector.jdbc.source.scan.Scan;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.contract.problem.Term;
@@ -13,27 +12,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** A table or the query, with its scans. A table's first round begins after those of its parents. Reading thread only. */
 final class Source {
 
-    private final Term name;
-    private final Following following;
-    private final @Nullable TableName table;
-    private final Set<TableName> references;
+    private final RelationRecords records;
     private final List<Scan> scans;
     private final List<Source> parents = new ArrayList<>();
     private final Runnable afterFirstRound;
     private boolean hasBeenRead;
 
     Source(RelationRecords records, List<Scan> scans, Runnable afterFirstRound) {
-        Relation relation = records.planner().relation();
+
         this.afterFirstRound = afterFirstRound;
-        this.name = records.subject();
-        this.following = records.planner().following();
-        this.table = relation.table();
-        this.references = relation.parents();
+        this.records = records;
         this.scans = scans;
     }
 
@@ -41,8 +33,9 @@ final class Source {
     static List<Source> parentsFirst(Collection<Source> sources) {
         Map<String, Source> byTable = new HashMap<>();
         for (Source source : sources) {
-            if (source.table != null) {
-                byTable.put(folded(source.table), source);
+            TableName table = source.records.planner().relation().table();
+            if (table != null) {
+                byTable.put(folded(table), source);
             }
         }
         Set<Source> visited = new HashSet<>();
@@ -56,7 +49,7 @@ final class Source {
             return;
         }
         parents.clear();
-        for (TableName reference : references) {
+        for (TableName reference : records.planner().relation().parents()) {
             Source parent = byTable.get(folded(reference));
             if (parent != null) {
                 parent.visit(byTable, visited, ordered);
@@ -74,15 +67,15 @@ final class Source {
     }
 
     Term name() {
-        return name;
+        return records.subject();
     }
 
     String topic() {
-        return name.name();
+        return records.factory().topic();
     }
 
     Following following() {
-        return following;
+        return records.planner().following();
     }
 
     /** Returns when the next step is due; never, while the source waits for a parent. */
