@@ -31,6 +31,18 @@ public final class TypeTable {
     private final Map<ValueType, String> usual = new EnumMap<>(ValueType.class);
     private final Map<ValueType, String> nearest = new EnumMap<>(ValueType.class);
 
+    /** Returns a table with the types that have the same name and meaning in most databases. */
+    public static TypeTable standard() {
+        return new TypeTable()
+                .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
+                .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
+                .type("SMALLINT", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
+                .type("INTEGER", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
+                .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+                .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
+                .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT);
+    }
+
     /**
      * Adds a type.
      *

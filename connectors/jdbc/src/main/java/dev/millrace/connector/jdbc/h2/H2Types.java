@@ -29,12 +29,7 @@ final class H2Types implements SqlTypes {
     private static final Pattern INTERVAL_FRACTION = Pattern.compile("(?:TO SECOND\\(|, )(\\d)\\)$");
 
     /** New columns get no large objects, which can't be compared. The type JSON does not keep the text of a document. */
-    private static final TypeTable TABLE = new TypeTable()
-            .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
-            .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
-            .type("SMALLINT", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
-            .type("INTEGER", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
-            .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+    private static final TypeTable TABLE = TypeTable.standard()
             .type("REAL", Kind.FLOAT32, 0, "REAL", ValueType.FLOAT32)
             .type("DOUBLE PRECISION|FLOAT", Kind.FLOAT64, 0, "DOUBLE PRECISION", ValueType.FLOAT64)
             .type("NUMERIC|DECIMAL|DECFLOAT", Kind.DECIMAL, 0, "DECFLOAT", ValueType.DECIMAL)
@@ -50,14 +45,12 @@ final class H2Types implements SqlTypes {
             .type("CHARACTER", Kind.PADDED_TEXT, 1)
             .type("BINARY .*|JAVA_OBJECT", Kind.BYTES, 0, "BINARY VARYING", ValueType.BYTES)
             .type("BINARY", Kind.PADDED_BYTES, 1)
-            .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
             .type("TIME", Kind.TIME, 0, "TIME(9)", ValueType.TIME)
             .type("TIME WITH .*", Kind.TIME_WITH_ZONE, 0, "TIME(9) WITH TIME ZONE", ValueType.TIME_WITH_ZONE)
             .type("TIMESTAMP", Kind.TIMESTAMP, 6, "TIMESTAMP(9)", ValueType.LOCAL_TIMESTAMP)
             .type("TIMESTAMP WITH .*", Kind.TIMESTAMP_WITH_ZONE, 6, "TIMESTAMP(9) WITH TIME ZONE", ValueType.TIMESTAMP)
             .type("INTERVAL .*", Kind.INTERVAL, 6)
             .type("ENUM.*", Kind.ENUM, 0)
-            .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
             .nearest("INTERVAL DAY(18) TO SECOND(9)", ValueType.DURATION)
             .nearest("UUID", ValueType.UUID)
             .nearest("CHARACTER VARYING", ValueType.JSON);

@@ -58,9 +58,7 @@ final class MySqlTypes implements SqlTypes {
     private static final Pattern ZERO_DATE = Pattern.compile("[-0 :.]+");
 
     /** TIMESTAMP is a moment, and ends in 2038. TIME ends at 35 days. JSON does not keep the text of a document. */
-    private static final TypeTable TABLE = new TypeTable()
-            .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
-            .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
+    private static final TypeTable TABLE = TypeTable.standard()
             .type("TINYINT UNSIGNED.*", Kind.WHOLE_NUMBER, 9)
             .type("SMALLINT|YEAR", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
             .type("SMALLINT UNSIGNED.*", Kind.WHOLE_NUMBER, 17)
@@ -68,7 +66,6 @@ final class MySqlTypes implements SqlTypes {
             .type("MEDIUMINT UNSIGNED.*", Kind.WHOLE_NUMBER, 25)
             .type("INT(EGER)?", Kind.WHOLE_NUMBER, 32, "INT", ValueType.INT32)
             .type("INT(EGER)? UNSIGNED.*", Kind.WHOLE_NUMBER, 33)
-            .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
             .type("BIGINT UNSIGNED.*", Kind.WHOLE_NUMBER, 65)
             .type("FLOAT.*", Kind.FLOAT32, 0, "FLOAT", ValueType.FLOAT32)
             .type("DOUBLE.*", Kind.FLOAT64, 0, "DOUBLE", ValueType.FLOAT64)
@@ -93,7 +90,6 @@ final class MySqlTypes implements SqlTypes {
             .type("TIME( .*)?", Kind.TIME, 0, "TIME(6)", ValueType.TIME)
             .type("DATETIME.*", Kind.TIMESTAMP, 0, "DATETIME(6)", ValueType.TIMESTAMP, ValueType.LOCAL_TIMESTAMP)
             .type("TIMESTAMP.*", Kind.TIMESTAMP_WITH_ZONE, 0)
-            .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
             .nearest("VARCHAR(48)", ValueType.DURATION)
             .nearest(TEXT, ValueType.JSON);
 
