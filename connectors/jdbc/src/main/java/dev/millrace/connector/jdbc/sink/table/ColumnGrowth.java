@@ -291,7 +291,8 @@ public final class ColumnGrowth {
         if (wider == null) {
             return true;
         }
-        if (wider.type().kind() == ColumnType.Kind.TEXT && column.type().kind() != ColumnType.Kind.TEXT) {
+        if (wider.type().single().kind() == ColumnType.Kind.TEXT
+                && column.type().single().kind() != ColumnType.Kind.TEXT) {
             Code.TABLE_MISMATCH.warn(
                     "Column '{}' of table {} is text from here on, because {} can't hold a new value. Earlier rows have the database's own text for theirs.",
                     name,

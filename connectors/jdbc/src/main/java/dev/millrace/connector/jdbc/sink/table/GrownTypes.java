@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the type to which a column grows. It holds the column's values and a new one. Numbers and times are compared as {@link TypeBounds}. */
@@ -71,6 +72,9 @@ final class GrownTypes {
         }
         if (column.kind() == Kind.JSON || (isNumbers && (number != null || value instanceof String))) {
             candidates.add(Schema.STRING_SCHEMA);
+        }
+        if (column.kind() == Kind.ARRAY && column.single().scale() == ColumnType.UNDECLARED_SCALE) {
+            candidates.add(SchemaBuilder.array(Schema.OPTIONAL_STRING_SCHEMA).build());
         }
         for (Schema candidate : candidates) {
             Column wider = new Column(field.name(), candidate, field.key());
