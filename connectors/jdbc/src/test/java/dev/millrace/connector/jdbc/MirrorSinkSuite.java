@@ -12,6 +12,8 @@ import dev.millrace.rows.connect.Mirror;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,14 @@ abstract class MirrorSinkSuite {
 
     private void delete(String table, int id) {
         copy.add(table, INT32_SCHEMA, id, null, null, new ConnectHeaders().add(KeyColumn.header("id")));
+    }
+
+    private void delete(SinkRecord row, int equalRows) {
+        var headers = new ConnectHeaders()
+                .addString(Mirror.KEYLESS, "t")
+                .add(Mirror.ROW, row.value(), row.valueSchema())
+                .addInt(Mirror.EQUAL_ROWS, equalRows);
+        copy.add("t", STRING_SCHEMA, "made up", null, null, headers);
     }
 
     void write() {
@@ -283,6 +293,35 @@ abstract class MirrorSinkSuite {
         assertThat(rows("select * from t order by id")).containsExactly("1 5 null", "2 null y");
     }
 
+    /** A delete is ignored unless the table has more equal rows than are to stay, as after compaction has removed an insert. */
+    @Test
+    void inserts_and_deletes_of_equal_rows_count_in_their_order() {
+        source("v int, page varchar(9)", "(1, 'a'), (1, 'A'), (1, null), (null, null)");
+        List<SinkRecord> kinds = List.copyOf(copy.topics.get("t"));
+        List<String> texts = List.of("1 a", "1 A", "1 null", "null null");
+        List<String> expected = new ArrayList<>(texts);
+        Random random = new Random(1);
+        for (int i = 1; i <= 120; i++) {
+            int chosen = random.nextInt(kinds.size());
+            SinkRecord row = kinds.get(chosen);
+            if (random.nextInt(3) == 0) {
+                copy.add("t", null, null, row.valueSchema(), row.value(), row.headers());
+                expected.add(texts.get(chosen));
+            } else {
+                int equalRows = random.nextInt(3);
+                delete(row, equalRows);
+                if (Collections.frequency(expected, texts.get(chosen)) > equalRows) {
+                    expected.remove(texts.get(chosen));
+                }
+            }
+            if (i % 30 == 0) {
+                write();
+                assertThat(rows("select * from t")).containsExactlyInAnyOrderElementsOf(expected);
+            }
+        }
+        assertThat(copy.warnings.lines()).anyMatch(line -> line.contains("lacks a row"));
+    }
+
     @Test
     void a_table_without_a_key_gets_an_index_for_many_deletes_and_follows_a_new_type() throws SQLException {
         source(
@@ -290,16 +329,7 @@ abstract class MirrorSinkSuite {
                 IntStream.range(0, 300).mapToObj(i -> "(1, 'p" + i + "')").collect(Collectors.joining(", ")));
         write();
         for (SinkRecord row : List.copyOf(copy.topics.get("t"))) {
-            copy.add(
-                    "t",
-                    STRING_SCHEMA,
-                    "made up",
-                    null,
-                    null,
-                    new ConnectHeaders()
-                            .addString(Mirror.KEYLESS, "t")
-                            .add(Mirror.ROW, row.value(), row.valueSchema())
-                            .addInt(Mirror.EQUAL_ROWS, 0));
+            delete(row, 0);
         }
         source("v date, page text", "('2020-01-06', 'p')");
 

@@ -88,12 +88,13 @@ final class RowStatements {
         TableName table = first.target().table();
         if (first.deletesByValues()) {
             current = new Sent(table, false);
-            for (SinkRow row : rows) {
-                if (!KeySearch.deleteByValues(statements, row) && warned.add(table)) {
-                    Code.INCOMPLETE_TARGET.warn(
-                            "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
-                            table);
-                }
+            int changed = first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless
+                    ? keyless.writeKeyless(statements.connection(), rows)
+                    : KeySearch.deleteByValues(statements, first) ? 1 : 0;
+            if (changed < rows.size() && warned.add(table)) {
+                Code.INCOMPLETE_TARGET.warn(
+                        "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
+                        table);
             }
         } else if (rows.stream().anyMatch(SinkRow::isSearched)) {
             send(
@@ -160,8 +161,16 @@ final class RowStatements {
     }
 
     @SuppressWarnings("ReferenceEquality") // Rows of one shape share their target.
-    private static boolean isSameStatement(SinkRow first, SinkRow row) {
-        return row.target() == first.target() && row.action() == first.action();
+    private boolean isSameStatement(SinkRow first, SinkRow row) {
+        if (!first.deletesByValues()) {
+            return row.target() == first.target() && row.action() == first.action();
+        }
+        // Such a delete goes alone, except to a Keyless writer. A key could refuse an insert that overtakes it.
+        boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
+        return mayJoin
+                && bulk instanceof BulkWriter.Keyless
+                && first.target().keys() == 0
+                && row.target().equals(first.target());
     }
 
     private String upsert(Target target) {

@@ -17,4 +17,10 @@ public interface BulkWriter {
      * Writes rows with one target and action, in the open transaction. A delete has only its key. Returns false, without any change, if they need plain statements.
      */
     boolean write(Connection connection, List<SinkRow> rows) throws SQLException;
+
+    /** A writer that also finds rows by all their values. */
+    interface Keyless extends BulkWriter {
+        /** Writes deletes by values and the inserts between them, as if in their order. Returns how many have changed the table. */
+        int writeKeyless(Connection connection, List<SinkRow> rows) throws SQLException;
+    }
 }
