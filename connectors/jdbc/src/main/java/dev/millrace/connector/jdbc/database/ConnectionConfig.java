@@ -6,6 +6,7 @@ import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,6 +43,7 @@ public final class ConnectionConfig {
     public static final String ALLOW_CODE = "dev.millrace.connector.jdbc.allow.code.in.url";
 
     private static final int LOCK_ATTEMPTS = 15;
+    private static final int LOCKED_CHECKS_MAX = 30; // Within the minute that a worker gives to a check.
     private static final String PREFIX = "connection.";
     private static final Pattern URL_KIND = Pattern.compile("jdbc:\\w+:");
 
@@ -125,10 +127,14 @@ public final class ConnectionConfig {
     /**
      * Runs a check on the database.
      *
-     * @param mayBeMissing whether an embedded database passes if the connector can create it
+     * @param mayBeMissing whether an embedded database passes if the connector can create it, or wait for its file
      * @throws SettingException for the URL, when the database can't be used
      */
     public void check(boolean mayBeMissing, Consumer<Database> check) {
+        check(mayBeMissing, check, 1);
+    }
+
+    private void check(boolean mayBeMissing, Consumer<Database> check, int attempt) {
 
         try (Database database = Database.connect(forCheck())) {
             try {
@@ -138,14 +144,22 @@ public final class ConnectionConfig {
             }
         } catch (ConnectException e) {
             SQLException failure = Database.cause(e);
-            if (!mayBeMissing || failure == null || !dialect.isYetToBeCreated(failure, url())) {
-                throw new SettingException(URL, Problem.from(e));
+            Problem problem = Problem.from(e);
+            boolean isLocked =
+                    failure != null && dialect.releaseAfterMs(url()) > 0 && problem.code() == Code.UNREACHABLE;
+            if (isLocked && !mayBeMissing && attempt < LOCKED_CHECKS_MAX) {
+                if (attempt == 1) {
+                    Code.UNREACHABLE.warn("Waiting: {}", problem);
+                }
+                check(false, check, attempt + 1);
+            } else if (!mayBeMissing || failure == null || !(isLocked || dialect.isYetToBeCreated(failure, url()))) {
+                throw new SettingException(URL, problem);
             }
         }
     }
 
     public String url() {
-        return isForCheck ? dialect.withoutCreation(settings.getString(URL)) : settings.getString(URL);
+        return settings.getString(URL);
     }
 
     /** Opens a connection with further properties of the driver. The caller owns it. */
@@ -158,7 +172,7 @@ public final class ConnectionConfig {
         given.putAll(further);
         Optional.ofNullable(settings.getString(USER)).ifPresent(user -> given.put("user", user));
         Optional.ofNullable(settings.getPassword(PASSWORD)).ifPresent(secret -> given.put("password", secret.value()));
-        Connection opened = connect(new Login(url(), zone, given));
+        Connection opened = connect(new Login(url(), zone, given, !isForCheck));
         try (Statement statement = opened.createStatement()) {
             for (String sql : dialect.setUp(zone, idleTimeoutMs)) {
                 statement.execute(sql);
@@ -181,6 +195,9 @@ public final class ConnectionConfig {
                     throw e;
                 }
                 Database.pause(pauseMs);
+            } catch (LinkageError e) {
+                throw new SQLException(
+                        "the driver can't run on this platform, or unpack itself in java.io.tmpdir: " + e, e);
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.end.Trait;
 import dev.millrace.rows.contract.problem.Text;
+import java.io.File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -50,7 +51,9 @@ public interface Dialect {
 
     /** Returns the facts about the database at a URL that pipelines act on. */
     default Set<Trait> traits(String url) {
-        return Set.of(Trait.REAL_DATES);
+        return fileUrl(url) == null
+                ? Set.of(Trait.REAL_DATES)
+                : Set.of(Trait.REAL_DATES, Trait.IN_PROCESS, Trait.ONE_WRITER);
     }
 
     /** Returns whether a column of dates may hold 0000-00-00. */
@@ -89,9 +92,9 @@ public interface Dialect {
         return (connection, rows) -> false;
     }
 
-    /** Returns the rows of a statement and of a transaction under load, if the default of {@code batch.size} is too small; else 0. */
-    default int batchRows() {
-        return 0;
+    /** Returns whether each statement costs milliseconds, so that batches are large, and whether a copy is better off without plain indexes. */
+    default boolean isColumnStore() {
+        return false;
     }
 
     /** Opens a connection whose waits are limited. A password moves from the URL, which drivers put into messages, to the properties. */
@@ -131,19 +134,15 @@ public interface Dialect {
         return null;
     }
 
-    /** Returns a URL with which a missing embedded database is an error, and is not created. */
-    default String withoutCreation(String url) {
-        return url;
-    }
-
-    /** Returns whether a URL {@linkplain #withoutCreation without creation} has failed only because the database is not created yet. */
+    /** Returns whether a login that may create nothing has failed only because the database is not created yet. */
     default boolean isYetToBeCreated(SQLException failure, String url) {
-        return false;
+        FileUrl file = fileUrl(url);
+        return file != null && FileUrl.canBeCreated(new File(file.file()));
     }
 
     /** Returns the URL without the part that may contain a password. */
     default String shown(String url) {
-        return Printable.line(UrlSettings.of(url, true).database());
+        return Printable.line(UrlSettings.of(url, true).database().split(";", 2)[0]);
     }
 
     /** Returns whether a URL chooses the schema of new tables. */
@@ -302,7 +301,8 @@ public interface Dialect {
 
     /** Returns a query for the text that a column would show for its parameter. */
     default String storedText(ColumnType type) {
-        return "SELECT CAST(? AS " + type.name() + ")";
+        var column = new TableColumn("v", type, true, false, false, false, false);
+        return "SELECT " + exactValue(column) + " FROM (SELECT CAST(? AS " + type.name() + ") AS \"v\") t";
     }
 
     /** Returns the expression whose text has all of a column's value. */
@@ -310,9 +310,9 @@ public interface Dialect {
         return quote(column.name());
     }
 
-    /** Returns the hidden columns that find one row of a table. A view lacks them. */
+    /** Returns the hidden columns that find one row of a table. A view lacks them, and a column store numbers its rows again when it compacts them. */
     default List<String> rowLocator() {
-        return List.of("_ROWID_");
+        return isColumnStore() ? List.of() : List.of("_ROWID_");
     }
 
     /** Returns whether the driver reports how many rows each statement of a batch has changed. */
@@ -343,5 +343,13 @@ public interface Dialect {
 
     private static String placeholders(int count) {
         return Stream.generate(() -> "?").limit(count).collect(Collectors.joining(", "));
+    }
+
+    default int batchRows() {
+        return 0;
+    }
+
+    default String withoutCreation(String url) {
+        return url;
     }
 }

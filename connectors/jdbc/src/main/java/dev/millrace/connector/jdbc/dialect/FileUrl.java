@@ -1,6 +1,7 @@
 package dev.millrace.connector.jdbc.dialect;
 
 import dev.millrace.rows.contract.end.EndType;
+import java.io.File;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,12 @@ public record FileUrl(
         String settings,
         char separator,
         @Nullable String suffix) {
+
+    /** Returns whether a file is missing, and its folder takes a new one. */
+    public static boolean canBeCreated(File file) {
+        File folder = file.getAbsoluteFile().getParentFile();
+        return !file.exists() && folder != null && folder.isDirectory() && folder.canWrite();
+    }
 
     /** Returns a folder as this URL must spell it. */
     public Path spelling(Path folder) {

@@ -15,8 +15,9 @@ import org.apache.kafka.connect.errors.ConnectException;
  *
  * @param zone of the session, which converts text and dates to moments
  * @param given the user, the password and other properties that the settings give to the driver
+ * @param mayCreate false if a missing embedded database is an error
  */
-public record Login(String url, ZoneId zone, Map<String, String> given) {
+public record Login(String url, ZoneId zone, Map<String, String> given, boolean mayCreate) {
 
     /** Connects with a driver. The {@link #given} properties override the dialect's own. */
     public Connection open(Driver driver, String driverUrl, Map<String, String> own) throws SQLException {

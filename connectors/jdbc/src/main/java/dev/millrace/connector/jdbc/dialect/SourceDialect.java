@@ -53,7 +53,7 @@ public interface SourceDialect {
     }
 
     default Transfer transfer(Connection connection) throws SQLException {
-        return Transfer.IN_PROCESS;
+        return countdown("0") == null ? Transfer.IN_PROCESS : Transfer.PADDED_BATCHES;
     }
 
     /** Makes the driver hold at most this many rows of the statement's result. */
@@ -188,9 +188,9 @@ public interface SourceDialect {
         return declared.kind() != ColumnType.Kind.ENUM;
     }
 
-    /** Returns SQL for the list of a SELECT that repeats its row, with the numbers from a first one down to 0. */
-    default String countdown(String first) {
-        throw new UnsupportedOperationException("only " + Transfer.PADDED_BATCHES + " needs it");
+    /** Returns SQL for the list of a SELECT that repeats its row, with the numbers from a first one down to 0; null if results need no padding. */
+    default @Nullable String countdown(String first) {
+        return null;
     }
 
     /** Returns whether an open result keeps other connections from committing. */

@@ -124,7 +124,7 @@ final class JdbcUrls extends EndType implements SqlAccess {
         Dialect dialect = Dialects.of(url);
         return dialect == null || dialect.releaseAfterMs(url) == 0
                 ? SqlAccess.super.connect(url, login, users)
-                : dialect.connect(new Login(url, ZoneId.systemDefault(), login));
+                : dialect.connect(new Login(url, ZoneId.systemDefault(), login, true));
     }
 
     @Override

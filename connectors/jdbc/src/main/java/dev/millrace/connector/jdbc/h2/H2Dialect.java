@@ -68,10 +68,7 @@ public final class H2Dialect implements Dialect {
 
     @Override
     public Set<Trait> traits(String url) {
-        if (fileUrl(url) != null) {
-            return Set.of(Trait.REAL_DATES, Trait.IN_PROCESS, Trait.ONE_WRITER);
-        }
-        return url.startsWith("jdbc:h2:mem:") ? Set.of(Trait.REAL_DATES, Trait.IN_PROCESS) : Set.of(Trait.REAL_DATES);
+        return url.startsWith("jdbc:h2:mem:") ? Set.of(Trait.REAL_DATES, Trait.IN_PROCESS) : Dialect.super.traits(url);
     }
 
     @Override
@@ -103,7 +100,9 @@ public final class H2Dialect implements Dialect {
      */
     @Override
     public Connection connect(Login login) throws SQLException {
-        H2Url parts = H2Url.of(login.url());
+        String url = login.url();
+        boolean staysAsItIs = login.mayCreate() || url.matches("(?is)jdbc:h2:mem:.*|.*;IFEXISTS=.*");
+        H2Url parts = H2Url.of(staysAsItIs ? url : url.replaceFirst(";?$", ";IFEXISTS=TRUE"));
         Map<String, String> properties = new HashMap<>();
         properties.put("LOCK_TIMEOUT", String.valueOf(LOCK_TIMEOUT_MS));
         properties.put("TIME ZONE", login.zone().getId());
@@ -158,18 +157,8 @@ public final class H2Dialect implements Dialect {
     }
 
     @Override
-    public String withoutCreation(String url) {
-        return url.matches("(?is)jdbc:h2:mem:.*|.*;IFEXISTS=.*") ? url : url.replaceFirst(";?$", ";IFEXISTS=TRUE");
-    }
-
-    @Override
     public boolean isYetToBeCreated(SQLException failure, String url) {
         return failure.getErrorCode() == DATABASE_NOT_FOUND && !url.matches("(?is).*;IFEXISTS=TRUE.*");
-    }
-
-    @Override
-    public String shown(String url) {
-        return Printable.line(H2Url.of(url).database());
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
-import dev.millrace.connector.jdbc.dialect.Transfer;
 import dev.millrace.connector.jdbc.postgres.log.PostgresLog;
 import dev.millrace.connector.jdbc.postgres.log.SlotOwner;
 import dev.millrace.connector.jdbc.postgres.log.SlotRelease;
@@ -38,12 +37,6 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                 type.element() != null
                         ? sql + " + CAST(cardinality(" + expression + ") AS bigint) * " + ColumnSize.ELEMENT_BYTES
                         : sql);
-    }
-
-    /** The driver's {@code adaptiveFetch} guesses from earlier rows, and its {@code maxResultBuffer} ends the connection. */
-    @Override
-    public Transfer transfer(Connection connection) {
-        return Transfer.PADDED_BATCHES;
     }
 
     /**
@@ -154,6 +147,7 @@ record PostgresSourceDialect(SqlTypes types) implements SourceDialect {
                 WHERE NOT (typtype = 'd' OR (typelem <> 0 AND typlen < 0)) ORDER BY place""".formatted(from, alias, String.join("), pg_typeof(", columns));
     }
 
+    /** The driver's {@code adaptiveFetch} guesses from earlier rows, and its {@code maxResultBuffer} ends the connection. */
     @Override
     public String countdown(String first) {
         return "generate_series(" + first + ", 0, -1)";

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class JdbcSinkConfig {
+    private static final int COLUMN_STORE_ROWS = 50_000;
 
     private final AbstractConfig settings;
     private final String connector;
@@ -177,10 +178,9 @@ public final class JdbcSinkConfig {
     }
 
     private int batchRows(int usual) {
+        int rows = dialect().isColumnStore() ? COLUMN_STORE_ROWS : usual;
         boolean isGiven = settings.originals().containsKey(SinkSettings.BATCH_SIZE);
-        return isGiven
-                ? settings.getInt(SinkSettings.BATCH_SIZE)
-                : Math.max(usual, dialect().batchRows());
+        return isGiven ? settings.getInt(SinkSettings.BATCH_SIZE) : rows;
     }
 
     int maxRetries() {

@@ -71,20 +71,16 @@ public final class SqliteDialect implements Dialect {
     @Override
     public Connection connect(Login login) throws SQLException {
         Map<String, String> properties = Map.of("busy_timeout", LOCK_TIMEOUT_MS, "transaction_mode", "IMMEDIATE");
-        return UrlSettings.of(login.url(), true).connect(login, login.driver("org.sqlite.JDBC"), properties);
-    }
-
-    /** The mode 2 is SQLITE_OPEN_READWRITE. */
-    @Override
-    public String withoutCreation(String url) {
-        return url.contains("mode=") ? url : url + (url.contains("?") ? "&" : "?") + "open_mode=2";
+        String url = login.url();
+        if (!login.mayCreate() && !url.contains("mode=")) {
+            url += (url.contains("?") ? "&" : "?") + "open_mode=2"; // SQLITE_OPEN_READWRITE
+        }
+        return UrlSettings.of(url, true).connect(login, login.driver("org.sqlite.JDBC"), properties);
     }
 
     @Override
     public boolean isYetToBeCreated(SQLException failure, String url) {
-        File file = file(url);
-        File folder = file.getParentFile();
-        return !file.exists() && folder != null && folder.isDirectory() && folder.canWrite();
+        return FileUrl.canBeCreated(file(url));
     }
 
     private static File file(String url) {

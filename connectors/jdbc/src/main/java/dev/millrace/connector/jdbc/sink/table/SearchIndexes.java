@@ -46,7 +46,7 @@ public final class SearchIndexes {
     /** Takes note of a row that is about to be deleted by its values. */
     public void onDelete(TableName table, List<TableColumn> columns, @Nullable Object[] values) {
         Sample sample = samples.computeIfAbsent(table, absent -> new Sample());
-        if (sample.rows == SAMPLE_ROWS || !statements.engine().wantsIndexes()) {
+        if (sample.rows == SAMPLE_ROWS || statements.engine().dialect().isColumnStore()) {
             return;
         }
         for (int i = 0; i < values.length; i++) {

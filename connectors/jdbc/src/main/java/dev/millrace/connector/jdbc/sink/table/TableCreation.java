@@ -247,7 +247,7 @@ final class TableCreation {
             boolean isLater =
                     engine.addsConstraints() || (kind != Constraint.Kind.CHECK && kind != Constraint.Kind.FOREIGN_KEY);
             String clause = isKept && !isLater && attempt != Attempt.PLAIN_TABLE ? clause(each) : null;
-            if (isKept && isLater && engine.wantsIndexes()) {
+            if (isKept && isLater && (kind.refusesRows() || !engine.dialect().isColumnStore())) {
                 later.add(each);
             } else if (clause != null) {
                 clauses.add((each.name().isEmpty()
