@@ -116,24 +116,31 @@ abstract class DescribedCopySuite {
     }
 
     private void assumeConstraints() {
-        assumeTrue(kind != TestDatabase.DUCKDB, "a copy in DuckDB gets no sequences, indexes or foreign keys");
+        assumeTrue(kind != TestDatabase.DUCKDB, "a copy in DuckDB gets no sequences or foreign keys");
     }
 
     private void assertShopWorks() {
         if (kind == TestDatabase.SQLITE) {
             target("pragma foreign_keys = on");
         }
-        target("insert into customers (email) values ('c@example.org')");
+        // A copy in DuckDB gets no sequences, foreign keys or plain indexes.
+        boolean hasOnlyKeys = kind == TestDatabase.DUCKDB;
+        String insert = hasOnlyKeys
+                ? "insert into customers (id, email) select max(id) + 1, '%s' from customers"
+                : "insert into customers (email) values ('%s')";
+        target(insert.formatted("c@example.org"));
         assertThat(rows("select id, tier, visits from customers where joined is not null order by id"))
                 .containsExactly("1 it's basic -1", "2 it's basic -1", "3 it's basic -1");
-        assertThatThrownBy(() -> target("insert into customers (email) values ('a@example.org')"))
-                .isInstanceOf(JdbiException.class);
+        assertThatThrownBy(() -> target(insert.formatted("a@example.org"))).isInstanceOf(JdbiException.class);
+        assertThat(rows("select reason from refunds")).isEmpty();
+        if (hasOnlyKeys) {
+            return;
+        }
         assertThatThrownBy(() -> target("insert into orders (customer) values (99)"))
                 .isInstanceOf(JdbiException.class);
         target("delete from customers where id = 2");
         assertThat(rows("select id, total from orders")).containsExactly("1 2.25");
         assertThat(indexes("orders")).contains("orders_by_total");
-        assertThat(rows("select reason from refunds")).isEmpty();
     }
 
     final List<String> indexes(String table) {
@@ -167,7 +174,6 @@ abstract class DescribedCopySuite {
     @ParameterizedTest
     @ValueSource(strings = {"H2", "SQLITE"})
     void so_has_a_copy_from_another_engine(TestDatabase other) {
-        assumeConstraints();
         copy.close();
         copy = new Copy(
                 other.newDatabase() + (other == TestDatabase.H2 ? ";DATABASE_TO_LOWER=TRUE" : ""), newDatabase());
@@ -179,7 +185,6 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_task_that_died_after_the_last_row_is_completed_by_the_next() {
-        assumeConstraints();
         source(SHOP);
         copy.read().write(Sink.Host.JVM, task -> {});
         assertThat(indexes("orders")).doesNotContain("orders_by_total");
@@ -191,7 +196,6 @@ abstract class DescribedCopySuite {
 
     @Test
     void without_an_end_of_input_a_pause_ends_the_load() {
-        assumeConstraints();
         source(SHOP);
         AtomicLong nowMs = new AtomicLong();
         copy.read().write(new Sink.Host(nowMs::get, 1 << 20), task -> {
@@ -206,11 +210,10 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_followed_table_gets_no_constraint_that_the_rest_of_a_deleted_row_would_break() {
-        assumeConstraints();
         source(SHOP);
         copy.source.set("poll.interval.ms=10");
         copy.run();
-        source("delete from customers where id = 1;\ninsert into customers (email) values ('a@example.org')");
+        source("delete from customers where id = 1;\ninsert into customers (id, email) values (3, 'a@example.org')");
         copy.run();
 
         assertThat(rows("select id from customers where email = 'a@example.org' order by id"))
@@ -387,7 +390,6 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_second_load_may_pass_through_rows_that_break_a_key() {
-        assumeConstraints();
         source(SHOP);
         copy.run();
         source(
@@ -398,12 +400,16 @@ abstract class DescribedCopySuite {
 
         assertThat(rows("select email from customers order by id")).containsExactly("b@example.org", "a@example.org");
         assertShopWorks();
-        assertThat(copy.warnings.lines()).noneMatch(line -> line.contains("in the target"));
+        assertThat(copy.warnings.lines())
+                .filteredOn(line -> line.contains("in the target"))
+                .isEqualTo(
+                        kind == TestDatabase.DUCKDB
+                                ? List.of("Left out in the target: index orders_by_total.")
+                                : List.of());
     }
 
     @Test
     void a_key_that_the_rest_of_a_deleted_row_breaks_is_listed_until_that_row_is_gone() {
-        assumeConstraints();
         source(SHOP);
         copy.run();
         source("delete from orders where customer = 2;\n"
@@ -421,7 +427,6 @@ abstract class DescribedCopySuite {
 
     @Test
     void a_copy_with_another_name_completes_the_tables_of_one_that_has_failed() {
-        assumeConstraints();
         source(SHOP);
         copy.read().write(Sink.Host.JVM, task -> {});
         copy.sink.put("name", "other");

@@ -54,6 +54,8 @@ class DuckDbRoundTripTest extends RoundTripSuite {
         new Sample("timestamptz", "'-infinity'", at("0001-01-01T00:00:00Z"), EXACT),
         new Sample("timestamptz_ns", "'2024-03-10 09:00:00.123456789+00'", at("2024-03-10T09:00:00.123Z"), EXACT),
         new Sample("int[]", "[1, null]", Arrays.asList(1, null)),
+        new Sample("blob[]", "['\\xFF'::blob, ''::blob]", List.of(new byte[] {-1}, new byte[0])),
+        new Sample("uinteger[]", "[4294967295]", List.of(4294967295L)),
         new Sample("float[2]", "[1.1, 2]", List.of(1.1f, 2f)),
         new Sample("varchar[]", "['NULL', '', ' \"\\'',]']", List.of("NULL", "", " \"\\',]")),
         new Sample("decimal(5, 2)[]", "[1.5]", List.of(new BigDecimal("1.50"))),

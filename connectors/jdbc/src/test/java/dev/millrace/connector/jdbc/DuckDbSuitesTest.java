@@ -8,6 +8,7 @@ import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.type.LogicalType;
 import java.math.BigDecimal;
 import java.util.List;
+import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -76,6 +77,21 @@ class DuckDbSuitesTest {
     class Copies extends DescribedCopySuite {
         Copies() {
             super(TestDatabase.DUCKDB);
+        }
+
+        @Test
+        void a_list_of_decimals_becomes_one_of_texts_for_an_element_that_it_cannot_hold() {
+            Schema list = SchemaBuilder.array(Decimal.schema(18)).build();
+            List<BigDecimal> numbers = List.of(new BigDecimal("2.5").setScale(18), BigDecimal.TEN.setScale(18));
+            copy.add("t", 1, list, numbers).write();
+
+            copy.add("t", 2, Schema.STRING_SCHEMA, "{0.33333333333333333333,NULL,NaN}")
+                    .add("t", 3, list, numbers)
+                    .write();
+
+            assertThat(rows("select v::text from t order by id"))
+                    .containsExactly("[2.5, 10]", "[0.33333333333333333333, NULL, NaN]", "[2.5, 10]");
+            assertThat(copy.warnings.lines()).singleElement().asString().contains("is text from here on");
         }
 
         @Test

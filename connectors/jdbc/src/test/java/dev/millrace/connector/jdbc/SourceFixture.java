@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.TimeZone;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -76,6 +77,10 @@ abstract class SourceFixture {
         return session(kind, url);
     }
 
+    private static Object elements(Object value) {
+        return value instanceof List<?> list ? list.toArray() : value;
+    }
+
     /** Replaces SERIAL, MOMENT, LONGTEXT and NOW with the database's own words. */
     static String translate(TestDatabase kind, String sql) {
         String serial =
@@ -86,7 +91,7 @@ abstract class SourceFixture {
                     case DUCKDB -> "bigint default nextval('ids') primary key";
                 };
         String own = kind == TestDatabase.DUCKDB && sql.contains("SERIAL")
-                ? "create sequence if not exists ids; " + sql.replace(" on delete cascade", "")
+                ? "create sequence if not exists ids; " + sql.replaceAll(",\\s*constraint .* on delete cascade", "")
                 : sql;
         return own.replace("SERIAL", serial)
                 .replace("MOMENT", kind == TestDatabase.MARIADB ? "datetime(6)" : "timestamp")
@@ -166,6 +171,7 @@ abstract class SourceFixture {
                 for (int i = 0; i < samples.length; i++) {
                     softly.assertThat(TestSource.field(records.get(0), "c" + i))
                             .as("%s", samples[i])
+                            .usingEquals((one, other) -> Objects.deepEquals(elements(one), elements(other)))
                             .isEqualTo(samples[i].expected());
                     if (samples[i].logical() != null) {
                         softly.assertThat(ConnectTypes.logicalType(records.get(0)

@@ -26,9 +26,8 @@ class SourceMemoryTest {
 
     private static final int TASKS = 12;
 
-    /** DuckDB's driver takes a few megabytes for each task, whatever the heap. */
     @ParameterizedTest
-    @EnumSource(names = "DUCKDB", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void stays_within_a_small_heap(TestDatabase kind, @TempDir Path folder) throws IOException {
         // H2's own compaction reads whole chunks, whose size follows from the heap of the JVM that has written them.
         String embedded = "jdbc:h2:" + folder + "/wide;CACHE_SIZE=1024;AUTO_COMPACT_FILL_RATE=0";

@@ -8,16 +8,17 @@ import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
-import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.Library;
+import java.io.File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,28 @@ public final class DuckDbDialect implements Dialect {
     private record Known(String pattern, FailureKind kind, String words) {}
 
     static final String PREFIX = "jdbc:duckdb:";
+
+    /** Older drivers can't read the files of DuckDB 2, and may take an error for the end of a result. The pom has the same version. */
+    static final Library DRIVER = new Library(
+            "org.duckdb:duckdb_jdbc:2.0.0.1",
+            "6cb8b0e0fc51b2e45aead2d2c1e1fd09dd10267db2966e69aaab0de67319f826",
+            "org.duckdb.DuckDBDriver");
+
+    /** DuckDB's own defaults take most of the machine, download extensions, read any file, make files that DuckDB 1 can't open, and spend half of a checkpoint on dictionaries. */
+    static final Map<String, String> DEFAULTS = Map.of(
+            "memory_limit", "1GB",
+            "threads", Integer.toString(Math.min(4, (Runtime.getRuntime().availableProcessors() + 1) / 2)),
+            "autoinstall_known_extensions", "false",
+            "enable_external_access", "false",
+            "storage_compatibility_version", "v1.0.0",
+            "checkpoint_threshold", "128MB",
+            "disabled_compression_methods", "dictionary",
+            "jdbc_stream_results", "true");
+
+    private static final String HARMLESS = "(?i)|(memory_limit|threads|access_mode|storage_compatibility_version"
+            + "|checkpoint_threshold|max_temp_directory_size|jdbc_stream_results|disabled_compression_methods)=.*"
+            + "|(autoinstall_known_extensions|enable_external_access)=false";
+
     private static final long RELEASE_AFTER_MS = 100;
     private static final String LOCKED = "another program has the file $1 open, and DuckDB admits only one; close it";
     private static final String MEMORY = "DuckDB lacks memory; add a setting such as ;memory_limit=4GB to the URL";
@@ -38,14 +61,13 @@ public final class DuckDbDialect implements Dialect {
             new Known("Constraint Error: NOT NULL.*", FailureKind.NULL, "$0"),
             new Known("Constraint .*", FailureKind.CONSTRAINT, "$0"),
             new Known(".*(Out of Memory|failed to pin block|could not allocate).*", FailureKind.OTHER, MEMORY),
-            new Known("Transaction.*onflict.*|" + StagedWriter.NEEDS_MERGE, FailureKind.CONFLICT, "$0"),
+            new Known("Transaction.*onflict.*", FailureKind.CONFLICT, "$0"),
             new Known("(Transaction|FATAL|INTERRUPT|IO Error: Could not write).*", FailureKind.TRANSIENT, "$0"),
             new Known("Binder .*as conflict target.*", FailureKind.NO_UNIQUE_KEY, "$0"),
             new Known("Catalog Error: Table with name.*", FailureKind.MISSING_TABLE, "$0"),
             new Known("Binder .*catalog or (schema \".*?\").*", FailureKind.OTHER, "rename the file: $1 has its name"),
             new Known("Permission .*", FailureKind.OTHER, "$0; add ;enable_external_access=true to the URL"),
-            new Known(".*Invalid result set", FailureKind.OTHER, "the query fails; run it in DuckDB to see why"),
-            new Known("(?s)(?:Invalid Input Error: )?(.*)", FailureKind.OTHER, "$1"));
+            new Known(".*Invalid result set", FailureKind.OTHER, "the query fails; run it in DuckDB to see why"));
 
     @Override
     public String name() {
@@ -57,13 +79,13 @@ public final class DuckDbDialect implements Dialect {
         if (!location.startsWith(PREFIX)) {
             return location.matches("(?is)(?!jdbc:).*\\.duckdb") ? new FileUrl(PREFIX, location, "", ';', "") : null;
         }
-        DuckDbUrl url = DuckDbUrl.of(location);
-        return url.isFile() ? new FileUrl(PREFIX, url.path(), url.settings(), ';', "") : null;
+        // Neither a database in memory is a file, nor one such as md:shop, which needs an extension.
+        boolean isFile = !path(location).matches("(?s)|:memory:.*|\\w{2,}:.*");
+        return isFile ? new FileUrl(PREFIX, path(location), location.replaceFirst("[^;?]*", ""), ';', "") : null;
     }
 
-    @Override
-    public Set<Trait> traits(String url) {
-        return Set.of(Trait.IN_PROCESS, Trait.ONE_WRITER, Trait.REAL_DATES);
+    private static String path(String url) {
+        return url.split("[;?]", 2)[0].replaceFirst(PREFIX, "").trim();
     }
 
     @Override
@@ -83,17 +105,27 @@ public final class DuckDbDialect implements Dialect {
 
     @Override
     public BulkWriter bulkWriter() {
-        return new StagedWriter(this);
+        return new DuckDbWriter(this);
     }
 
     @Override
-    public int batchRows() {
-        return 50_000; // Each statement costs milliseconds.
+    public boolean isColumnStore() {
+        return true;
     }
 
     @Override
     public Connection connect(Login login) throws SQLException {
-        return DuckDbUrl.of(login.url()).connect(login);
+        DRIVER.require(DuckDbDialect.class);
+        String url = login.url();
+        File file = new File(path(url));
+        if (fileUrl(url) != null && !file.exists() && !(login.mayCreate() && FileUrl.canBeCreated(file))) {
+            throw new SQLException("there is no file " + file + "; correct the path, or create its folder");
+        }
+        Map<String, String> properties = new HashMap<>(DEFAULTS);
+        if (file.isFile() && !file.canWrite()) {
+            properties.put("access_mode", "READ_ONLY");
+        }
+        return login.open(login.driver(DRIVER.className()), url, properties);
     }
 
     /** For a CSV or Parquet file, DuckDB opens a database in memory, which would lose all rows. */
@@ -109,49 +141,38 @@ public final class DuckDbDialect implements Dialect {
 
     @Override
     public long releaseAfterMs(String url) {
-        return DuckDbUrl.of(url).isFile() ? RELEASE_AFTER_MS : 0;
-    }
-
-    @Override
-    public String withoutCreation(String url) {
-        return url + DuckDbUrl.MUST_EXIST;
-    }
-
-    @Override
-    public boolean isYetToBeCreated(SQLException failure, String url) {
-        return DuckDbUrl.of(url).canBeCreated();
-    }
-
-    @Override
-    public String shown(String url) {
-        return Printable.line(PREFIX + DuckDbUrl.of(url).path());
+        return fileUrl(url) != null ? RELEASE_AFTER_MS : 0;
     }
 
     @Override
     public @Nullable String runningCode(String url) {
-        return DuckDbUrl.of(url).runningCode();
+        for (String setting : url.replaceFirst("[^;?]*", "").split("[;?]", -1)) {
+            if (!setting.trim().matches(HARMLESS)) {
+                return setting.split("=", 2)[0];
+            }
+        }
+        int colon = path(url).indexOf(':');
+        return fileUrl(url) != null || colon <= 0 ? null : path(url).substring(0, colon + 1);
     }
 
     @Override
     public FailureKind kindOf(SQLException failure) {
-        return known(firstLine(failure)).kind();
+        return failure.getSQLState() == null ? known(failure).kind() : FailureKind.ofState(failure);
     }
 
     @Override
     public String explain(SQLException failure, String url) {
-        Known known = known(firstLine(failure));
-        return Printable.line(firstLine(failure).replaceFirst(known.pattern(), known.words()));
+        return Printable.line(known(failure).words());
     }
 
-    private static String firstLine(SQLException failure) {
-        return String.valueOf(failure.getMessage()).split("\\R", 2)[0];
-    }
-
-    private static Known known(String line) {
-        return ERRORS.stream()
-                .filter(each -> line.matches(each.pattern()))
-                .toList()
-                .get(0);
+    private static Known known(SQLException failure) {
+        String line = String.valueOf(failure.getMessage()).split("\\R", 2)[0];
+        for (Known each : ERRORS) {
+            if (line.matches(each.pattern())) {
+                return new Known(each.pattern(), each.kind(), line.replaceFirst(each.pattern(), each.words()));
+            }
+        }
+        return new Known("", FailureKind.OTHER, line.replace("Invalid Input Error: ", ""));
     }
 
     @Override
@@ -160,33 +181,18 @@ public final class DuckDbDialect implements Dialect {
     }
 
     @Override
-    public String storedText(ColumnType type) {
-        return "SELECT " + reading().asText("v") + " FROM (SELECT CAST(? AS " + type.name() + ") AS v)";
-    }
-
-    @Override
     public String exactValue(TableColumn column) {
-        return DuckDbValues.isText(column.type()) ? reading().asText(quote(column.name())) : quote(column.name());
+        return DuckDbTypes.isText(column.type()) ? reading().asText(quote(column.name())) : quote(column.name());
     }
 
-    /** A month equals 30 days, and a collation may ignore case. The plain comparison skips row groups. */
     @Override
     public String isSame(TableColumn column) {
-        ColumnType type = column.type();
-        String same = type.isWholeNumber() || type.isTemporal() ? "%s = %s" : "encode(%s::TEXT) = encode(%s::TEXT)";
-        return same.formatted(quote(column.name()), "CAST(? AS " + type.name() + ")");
+        String value = "CAST(? AS " + column.type().name() + ")";
+        return exact(column, quote(column.name())) + " = " + exact(column, value);
     }
 
-    /** A checkpoint may number the rows again, so a rowid is valid only within its statement. */
-    @Override
-    public List<String> rowLocator() {
-        return List.of();
-    }
-
-    /** A column named rowid hides DuckDB's own. The outer subquery then fails, rather than delete several rows. */
-    @Override
-    public String deleteOne(TableName table, String where) {
-        return "DELETE FROM %1$s WHERE rowid = (SELECT rowid FROM %1$s WHERE rowid = (SELECT rowid FROM %1$s%2$s LIMIT 1))"
-                .formatted(quote(table), where);
+    /** Returns SQL by which only the very same values are equal. A month equals 30 days, and a collation may ignore case. */
+    static String exact(TableColumn column, String value) {
+        return column.type().isWholeNumber() || column.type().isTemporal() ? value : "encode(" + value + "::TEXT)";
     }
 }

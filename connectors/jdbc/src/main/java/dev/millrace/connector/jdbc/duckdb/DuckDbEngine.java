@@ -14,10 +14,10 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.jdbi.v3.core.Handle;
-import org.jspecify.annotations.Nullable;
 
 /** The catalog of DuckDB, and the ways around its limits for altering a table that has keys or indexes. */
 final class DuckDbEngine extends Engine {
@@ -119,34 +119,31 @@ final class DuckDbEngine extends Engine {
         return false;
     }
 
-    /** An index slows each change, needs memory, and keeps its table from being altered. */
-    @Override
-    public boolean wantsIndexes() {
-        return false;
-    }
-
     @Override
     public void widen(Handle handle, TableName table, TableColumn column, String type) {
         String present = column.type().name();
-        String script = rebuild(handle, table, column.name(), present, type);
-        execute(handle, script == null ? alter(table, column.name()) + " SET DATA TYPE " + type : script);
+        String plain = alter(table, column.name()) + " SET DATA TYPE " + type;
+        execute(handle, rebuild(handle, table, column.name(), present, type).orElse(plain));
         trimZeros(handle, table, column, type);
+        if (present.equals("DECIMAL(38,18)[]") && type.equals("VARCHAR[]")) {
+            String trim = "UPDATE %s SET %2$s = [e.rtrim('0').rtrim('.') FOR e IN %2$s]";
+            execute(handle, trim.formatted(dialect.quote(table), dialect.quote(column.name())));
+        }
     }
 
     @Override
     public String allowNull(Handle handle, TableName table, String column) {
-        String script = rebuild(handle, table, column, " NOT NULL", "");
-        return script == null ? super.allowNull(handle, table, column) : script;
+        return rebuild(handle, table, column, " NOT NULL", "").orElse(super.allowNull(handle, table, column));
     }
 
-    /** Returns statements that make a table again with other words for a column; null unless an index or key forbids ALTER TABLE. */
-    private @Nullable String rebuild(Handle handle, TableName table, String column, String from, String to) {
+    /** Returns statements that make a table again with other words for a column; empty unless an index or key forbids ALTER TABLE. */
+    private Optional<String> rebuild(Handle handle, TableName table, String column, String from, String to) {
         String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
         List<String> made = handle.select(query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table())
                 .mapTo(String.class)
                 .list();
         if (made.size() < 2 && !primaryKey(handle, table).contains(column)) {
-            return null;
+            return Optional.empty();
         }
         var items = new StringJoiner(", ");
         for (String item : SqlTokens.items(lists(made.get(0)).get(0), SYNTAX)) {
@@ -154,8 +151,8 @@ final class DuckDbEngine extends Engine {
             int at = name.name().equals(column) ? item.indexOf(from, name.end()) : -1;
             items.add(at < 0 ? item : item.substring(0, at) + to + item.substring(at + from.length()));
         }
-        return """
+        return Optional.of("""
                 CREATE TEMP TABLE millrace_rows AS FROM %1$s; DROP TABLE %1$s; CREATE TABLE %1$s (%2$s); %3$s
-                INSERT INTO %1$s FROM millrace_rows; DROP TABLE millrace_rows""".formatted(dialect.quote(table), items, String.join(" ", made.subList(1, made.size())));
+                INSERT INTO %1$s FROM millrace_rows; DROP TABLE millrace_rows""".formatted(dialect.quote(table), items, String.join(" ", made.subList(1, made.size()))));
     }
 }

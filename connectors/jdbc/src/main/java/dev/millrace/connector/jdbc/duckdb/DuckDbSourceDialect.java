@@ -3,9 +3,7 @@ package dev.millrace.connector.jdbc.duckdb;
 import dev.millrace.connector.jdbc.dialect.ColumnSize;
 import dev.millrace.connector.jdbc.dialect.SourceDialect;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
-import dev.millrace.connector.jdbc.dialect.Transfer;
 import dev.millrace.connector.jdbc.sql.ColumnType;
-import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 
@@ -16,7 +14,7 @@ record DuckDbSourceDialect(SqlTypes types) implements SourceDialect {
         return switch (type.kind()) {
             case ARRAY -> "list_transform(" + expression + ", lambda e: " + selected("e", type.single()) + ")";
             case JSON -> "CAST(" + expression + " AS JSON)";
-            default -> DuckDbValues.isText(type) ? asText(expression) : expression;
+            default -> DuckDbTypes.isText(type) ? asText(expression) : expression;
         };
     }
 
@@ -35,15 +33,10 @@ record DuckDbSourceDialect(SqlTypes types) implements SourceDialect {
         return new ColumnSize(ColumnSize.declaredBytes(columns, column, type), sql.formatted(expression));
     }
 
-    /** The driver copies up to 2,048 rows onto the heap at once, whatever the fetch size. */
-    @Override
-    public Transfer transfer(Connection connection) {
-        return Transfer.PADDED_BATCHES;
-    }
-
+    /** The driver copies 2,048 rows onto the heap at once, whatever the fetch size. Steps of 1/16 put that many before a row of 128 KiB. */
     @Override
     public String countdown(String first) {
-        return "unnest(range(CAST(floor(" + first + ") AS BIGINT), -1, -1))";
+        return "unnest(range(16 * floor(%1$s)::BIGINT, -1, if(%1$s < 128, -16, -1))) / 16".formatted(first);
     }
 
     @Override

@@ -6,17 +6,30 @@ import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.ColumnType.Kind;
 import dev.millrace.connector.jdbc.sql.SpecialDate;
+import dev.millrace.connector.jdbc.sql.SqlText;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectTypes;
 import dev.millrace.rows.type.LogicalType;
 import dev.millrace.rows.type.ValueType;
+import dev.millrace.rows.value.Numbers;
 import dev.millrace.rows.value.TimeText;
 import dev.millrace.rows.value.Times;
+import dev.millrace.rows.value.Unicode;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.sql.Array;
+import java.sql.Blob;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -29,15 +42,11 @@ final class DuckDbTypes implements SqlTypes {
     static final SqlTypes INSTANCE = new DuckDbTypes();
     static final Pattern LIST = Pattern.compile("(?s)(.*)\\[\\d*]");
     private static final Pattern DOCUMENT = Pattern.compile("(?s)(STRUCT|TUPLE|MAP|UNION|VARIANT).*|.*]\\[\\d*]");
+    private static final Pattern ISO_INTERVAL = Pattern.compile("P([-\\d.YMWD]*)T?([-\\d.HMS]*)");
     private static final int PRECISION_MAX = 38;
     private static final int UNDECLARED_DIGITS = 20;
 
-    private static final TypeTable TABLE = new TypeTable()
-            .type("BOOLEAN", Kind.BOOLEAN, 0, "BOOLEAN", ValueType.BOOLEAN)
-            .type("TINYINT", Kind.WHOLE_NUMBER, 8, "TINYINT", ValueType.INT8)
-            .type("SMALLINT", Kind.WHOLE_NUMBER, 16, "SMALLINT", ValueType.INT16)
-            .type("INTEGER", Kind.WHOLE_NUMBER, 32, "INTEGER", ValueType.INT32)
-            .type("BIGINT", Kind.WHOLE_NUMBER, 64, "BIGINT", ValueType.INT64, ValueType.DURATION)
+    private static final TypeTable TABLE = TypeTable.standard()
             .type("HUGEINT", Kind.WHOLE_NUMBER, 128)
             .type("UTINYINT", Kind.WHOLE_NUMBER, 9)
             .type("USMALLINT", Kind.WHOLE_NUMBER, 17)
@@ -49,7 +58,6 @@ final class DuckDbTypes implements SqlTypes {
             .type("DECIMAL|BIGNUM", Kind.DECIMAL, 0, "DECIMAL(38, 18)", ValueType.DECIMAL)
             .type("VARCHAR", Kind.TEXT, 0, "VARCHAR", ValueType.STRING, ValueType.UUID, ValueType.INTERVAL)
             .type("BLOB", Kind.BYTES, 0, "BLOB", ValueType.BYTES)
-            .type("DATE", Kind.DATE, 0, "DATE", ValueType.DATE)
             .type("TIME", Kind.TIME, 6, "TIME", ValueType.TIME)
             .type("TIME_NS", Kind.TIME, 9)
             .type("TIME WITH .*", Kind.TIME_WITH_ZONE, 6, "TIME WITH TIME ZONE", ValueType.TIME_WITH_ZONE)
@@ -61,7 +69,6 @@ final class DuckDbTypes implements SqlTypes {
             .type("TIMESTAMPTZ_NS", Kind.TIMESTAMP_WITH_ZONE, 9)
             .type("INTERVAL", Kind.INTERVAL, 6)
             .type("ENUM.*", Kind.ENUM, 0)
-            .type("JSON", Kind.JSON, 0, "JSON", ValueType.JSON, ValueType.ARRAY, ValueType.MAP, ValueType.STRUCT)
             .nearest("INTERVAL", ValueType.INTERVAL, ValueType.DURATION)
             .nearest("UUID", ValueType.UUID);
 
@@ -126,30 +133,25 @@ final class DuckDbTypes implements SqlTypes {
         if (Times.isInfinite(text)) {
             return text.startsWith("-") ? SpecialDate.NEGATIVE_INFINITY : SpecialDate.INFINITY;
         }
-        try {
-            return Objects.requireNonNullElse(TimeText.parse(text.contains("BC") ? withoutEra(text) : text), text);
-        } catch (ValueException | NumberFormatException e) {
-            return text;
+        String iso = text;
+        if (text.contains("BC") && text.matches("\\d{1,9}-.*")) {
+            String[] date = text.replace(" (BC)", "").split("-", 2);
+            iso = String.format(Locale.ROOT, "%+05d-%s", 1 - Integer.parseInt(date[0]), date[1]);
         }
+        return Objects.requireNonNullElse(TimeText.parseIfValid(iso), text);
     }
 
-    private static String withoutEra(String text) {
-        String year = text.split("-", 2)[0];
-        return String.format(Locale.ROOT, "%+05d", 1 - Integer.parseInt(year))
-                + text.substring(year.length()).replace(" (BC)", "");
-    }
-
-    /** The driver's result set of an array has no metadata. */
+    /** The driver's result set of an array has no metadata, and reads neither bytes nor null numbers. */
     @Override
     public @Nullable Object readArray(ResultSet row, int column, ColumnType type) throws SQLException {
-        Array array = row.getArray(column);
-        if (array == null) {
+        if (!(row.getObject(column) instanceof Array array)) {
             return null;
         }
         List<@Nullable Object> list = new ArrayList<>();
-        ResultSet elements = array.getResultSet();
-        while (elements.next()) {
-            list.add(elements.getObject(2) == null ? null : read(elements, 2, type));
+        for (ResultSet elements = array.getResultSet(); elements.next(); ) {
+            Object element = elements.getObject(2);
+            Object plain = element instanceof Blob blob ? blob.getBytes(1, (int) blob.length()) : element;
+            list.add(element instanceof String || type.kind() == Kind.JSON ? read(elements, 2, type) : plain);
         }
         return list.stream().allMatch(each -> each == null || type.holds(each)) ? list : row.getString(column);
     }
@@ -173,18 +175,78 @@ final class DuckDbTypes implements SqlTypes {
         return true;
     }
 
+    /** Returns whether the values of a type pass the driver as text. */
+    static boolean isText(ColumnType type) {
+        return switch (type.kind()) {
+            case BOOLEAN, FLOAT32, FLOAT64, BYTES -> false;
+            case WHOLE_NUMBER -> type.size() > Long.SIZE;
+            default -> true;
+        };
+    }
+
+    /** Refuses the values that DuckDB's casts would round or guess without an error. */
     @Override
     public Object driverValue(ColumnType column, Object value) throws ValueException {
-        return DuckDbValues.of(column, value);
+        if (value instanceof String text) {
+            return checked(column, Unicode.require(text));
+        }
+        if (value instanceof byte[] bytes && column.isText()) {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+        if (value instanceof BigDecimal && !isText(column)) {
+            return Numbers.toInt64(value);
+        }
+        return column.kind() == Kind.ARRAY && value instanceof List<?> list ? NestedLiteral.ofList(list) : value;
+    }
+
+    private static Object checked(ColumnType column, String text) throws ValueException {
+        // DuckDB would take 10:00:00 PM for the morning, and 01/02/03 for a day of the year 1.
+        if (column.isTemporal() && !text.matches("(?i)-?infinity|24:00:00([-+][\\d:]+)?")) {
+            throw new ValueException("is no date or time in ISO 8601 that fits " + column.name());
+        }
+        return switch (column.kind()) {
+            case INTERVAL -> interval(text);
+            case ARRAY -> NestedLiteral.ofText(column, text);
+            case OTHER -> isNested(column.name()) ? NestedLiteral.ofDocument(column, text) : text;
+            default -> text;
+        };
+    }
+
+    /** DuckDB reads neither ISO 8601 nor a plus sign. */
+    private static String interval(String text) {
+        Matcher iso = ISO_INTERVAL.matcher(text);
+        if (!iso.matches()) {
+            return text.replace("+", "");
+        }
+        String units = iso.group(1).replace("M", "months ") + iso.group(2).replace("M", "minutes ");
+        return units.replaceAll("[YWDHS]", "$0 ").strip();
+    }
+
+    /** Returns the text that DuckDB casts to exactly this {@link #driverValue}. */
+    static String text(Object value) {
+        if (value instanceof BigDecimal number) {
+            return number.toPlainString();
+        }
+        if (value instanceof LocalDate || value instanceof LocalDateTime || value instanceof OffsetDateTime) {
+            String text = SqlText.canonical(value);
+            return text.endsWith(" BC") ? text.replaceFirst("(\\S+)(.*) BC", "$1 (BC)$2") : text;
+        }
+        if (value instanceof OffsetTime time) {
+            return DateTimeFormatter.ISO_OFFSET_TIME.format(time).replace("Z", "+00");
+        }
+        if (value instanceof byte[] bytes) {
+            return HexFormat.of().withPrefix("\\x").formatHex(bytes);
+        }
+        return value instanceof Duration ? interval(value.toString()) : value.toString();
     }
 
     @Override
     public @Nullable Object parameter(@Nullable Object value) {
-        return value == null || value instanceof byte[] ? value : DuckDbValues.text(value);
+        return value == null || value instanceof byte[] ? value : text(value);
     }
 
     @Override
     public String literal(Object value) {
-        return SqlTypes.super.literal(DuckDbValues.text(value));
+        return SqlTypes.super.literal(text(value));
     }
 }

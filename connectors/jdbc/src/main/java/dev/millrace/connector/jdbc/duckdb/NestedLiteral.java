@@ -33,6 +33,14 @@ record NestedLiteral(String text) {
         return new NestedLiteral(text.toString());
     }
 
+    /** A source sends an array as text such as {1.5,NaN} if its field can't hold an element. */
+    static NestedLiteral ofText(ColumnType column, String array) throws ValueException {
+        if (!column.single().isText() || !array.matches("\\{[-\\w.,]*}")) {
+            throw new ValueException("is no list, or has an element that does not fit " + column.name());
+        }
+        return new NestedLiteral(array.replace('{', '[').replace('}', ']'));
+    }
+
     /** A document tells neither the encoding of bytes nor the type of a variant. */
     static boolean isAmbiguous(String type) {
         return DuckDbTypes.isNested(type) && type.matches("(?s).*\\b(BLOB|UNION|VARIANT|TUPLE)\\b.*");
@@ -61,7 +69,7 @@ record NestedLiteral(String text) {
             return members(type, Conversions.toMap(value));
         }
         ColumnType plain = DuckDbTypes.INSTANCE.existing(type);
-        return DuckDbValues.of(plain, plain(plain, value));
+        return DuckDbTypes.INSTANCE.driverValue(plain, plain(plain, value));
     }
 
     private static NestedLiteral members(String type, Map<?, ?> members) throws ValueException {
@@ -102,7 +110,7 @@ record NestedLiteral(String text) {
     }
 
     private static String quoted(@Nullable Object value) {
-        return value == null ? "NULL" : '"' + DuckDbValues.text(value).replaceAll("[\"\\\\]", "\\\\$0") + '"';
+        return value == null ? "NULL" : '"' + DuckDbTypes.text(value).replaceAll("[\"\\\\]", "\\\\$0") + '"';
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class DuckDbFiles {
             folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
             var url = new StringJoiner(";").add(DuckDbDialect.PREFIX + file);
-            DuckDbUrl.DEFAULTS.forEach((name, value) -> url.add(name + "=" + value));
+            DuckDbDialect.DEFAULTS.forEach((name, value) -> url.add(name + "=" + value));
             return url.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.duckdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
@@ -25,10 +26,13 @@ class DuckDbUrlTest {
     Path folder;
 
     private Database open(String file) {
+        return Database.connect(config(file));
+    }
+
+    private ConnectionConfig config(String file) {
         var settings = Map.of(
                 ConnectionConfig.URL, DuckDbDialect.PREFIX + folder + "/" + file, ConnectionConfig.ATTEMPTS, "1");
-        return Database.connect(
-                new ConnectionConfig(new AbstractConfig(ConnectionConfig.define(new ConfigDef()), settings, false)));
+        return new ConnectionConfig(new AbstractConfig(ConnectionConfig.define(new ConfigDef()), settings, false));
     }
 
     @Test
@@ -38,8 +42,8 @@ class DuckDbUrlTest {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        assertThat(jar).hasDigest("SHA-256", DuckDbUrl.DRIVER.sha256());
-        assertThat(DuckDbUrl.DRIVER.coordinates())
+        assertThat(jar).hasDigest("SHA-256", DuckDbDialect.DRIVER.sha256());
+        assertThat(DuckDbDialect.DRIVER.coordinates())
                 .endsWith(":" + jar.getParent().getFileName());
     }
 
@@ -59,7 +63,8 @@ class DuckDbUrlTest {
     void a_missing_file_and_one_of_another_format_are_refused() throws IOException {
         Files.writeString(folder.resolve("orders.csv"), "a,b");
         assertThatThrownBy(() -> open("orders.csv")).hasMessageContaining("is no DuckDB database");
-        assertThatThrownBy(() -> open("shop.duckdb" + DuckDbUrl.MUST_EXIST)).hasMessageContaining("there is no file");
+        assertThatThrownBy(() -> Database.connect(config("shop.duckdb").forCheck()))
+                .hasMessageContaining("there is no file");
         assertThat(folder.resolve("shop.duckdb")).doesNotExist();
     }
 
@@ -81,6 +86,7 @@ class DuckDbUrlTest {
                             assertThat(database.waitsForFile(e)).isTrue();
                             assertThat(database.explain(e)).contains("another program has the file", "shop.duckdb");
                         });
+                database.config().check(true, opened -> fail("a sink's check passes without the file"));
             } finally {
                 other.destroyForcibly().waitFor();
             }
