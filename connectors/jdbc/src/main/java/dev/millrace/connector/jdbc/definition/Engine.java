@@ -238,11 +238,6 @@ public abstract class Engine {
         return true;
     }
 
-    /** Returns whether a copy gets its source's indexes and unique keys, and indexes for searches. A column store is better off without them. */
-    public boolean wantsIndexes() {
-        return true;
-    }
-
     /** Returns whether a row without its parent is refused. */
     public boolean enforcesForeignKeys(Handle handle) {
         return true;

@@ -344,12 +344,4 @@ public interface Dialect {
     private static String placeholders(int count) {
         return Stream.generate(() -> "?").limit(count).collect(Collectors.joining(", "));
     }
-
-    default int batchRows() {
-        return 0;
-    }
-
-    default String withoutCreation(String url) {
-        return url;
-    }
 }
