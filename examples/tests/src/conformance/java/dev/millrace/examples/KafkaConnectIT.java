@@ -9,6 +9,7 @@ import dev.millrace.server.assembly.MillraceServer;
 import dev.millrace.server.config.ServerConfig;
 import dev.millrace.testing.ChildProcess;
 import dev.millrace.testing.FreePorts;
+import dev.millrace.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +82,10 @@ class KafkaConnectIT {
         relay.throughS3("lake", store);
         relay.throughDatabase("postgres", "jdbc.Jdbc", postgres);
         relay.throughLog(postgres);
-        relay.throughDatabase("sqlite", "jdbc.Jdbc", "jdbc:sqlite:" + folder.resolve("orders.db"));
-        relay.throughDatabase("duckdb", "jdbc.Jdbc", "jdbc:duckdb:" + folder.resolve("orders.duckdb"));
+        if (Sample.isWhole()) {
+            relay.throughDatabase("sqlite", "jdbc.Jdbc", "jdbc:sqlite:" + folder.resolve("orders.db"));
+            relay.throughDatabase("duckdb", "jdbc.Jdbc", "jdbc:duckdb:" + folder.resolve("orders.duckdb"));
+        }
         relay.throughDatabase("h2", "jdbc.confluent.ConfluentJdbc", "jdbc:h2:" + folder.resolve("h2"));
         relay.throughElasticsearch("index", "elasticsearch.Elasticsearch", elasticsearch.url);
         relay.throughElasticsearch("confluent", "elasticsearch.confluent.ConfluentElasticsearch", elasticsearch.url);
@@ -263,7 +266,7 @@ class KafkaConnectIT {
         // Further orders are then on their way at the kill.
         worker.eventually(() -> {
             relay.addOrder();
-            assertThat(relay.readBack("parquet")).contains(first);
+            assertThat(relay.readBack("log")).contains(first);
         });
         mastodon.publish("during");
 

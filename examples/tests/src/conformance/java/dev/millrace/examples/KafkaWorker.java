@@ -125,6 +125,7 @@ final class KafkaWorker implements AutoCloseable {
     private void run(String... words) throws IOException {
         Path log = folder.resolve(words[0] + ".log");
         var program = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile());
+        program.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
         try (var command = new Command(program.start(), log)) {
             command.output();
         }
@@ -192,7 +193,7 @@ final class KafkaWorker implements AutoCloseable {
     void eventually(ThrowingRunnable assertion) {
         await().pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(200))
+                .pollInterval(Duration.ofMillis(300))
                 .failFast(() -> {
                     assertThat(send("GET", "/connectors?expand=status"))
                             .filteredOn(status -> status.findValue("trace") != null)

@@ -30,7 +30,7 @@ final class OrderRelay {
             field.coupon.type=int64
             """;
 
-    private static final String FOLLOW = "follow=true\nempty.poll.wait.ms=200";
+    private static final String FOLLOW = "follow=true\nempty.poll.wait.ms=500";
 
     private final KafkaWorker worker;
     private final CommittedTopics topics;
@@ -65,7 +65,7 @@ final class OrderRelay {
 
     private void throughFiles(String target, String format, String types) throws IOException {
         Path path = folder.resolve(target);
-        write(target, format, "output.path=" + path, "rotate.interval.ms=200");
+        write(target, format, "output.path=" + path, "rotate.interval.ms=500");
         read(target, format, "input.path=" + path, "topic=" + target + ".orders", types, FOLLOW);
     }
 
@@ -86,7 +86,7 @@ final class OrderRelay {
         read(target, type, "connection.url=" + url, "topic.prefix=" + target + ".", """
                 table.whitelist=orders
                 mode=incrementing
-                poll.interval.ms=200
+                poll.interval.ms=500
                 """);
     }
 
@@ -106,7 +106,7 @@ final class OrderRelay {
         write(target, sinkType, "connection.url=" + url, "index.name.format=" + target + ".orders");
         read(target, "elasticsearch.Elasticsearch", "connection.url=" + url, "index.names=" + target + ".orders", """
                 delay.interval.ms=0
-                poll.interval.ms=200
+                poll.interval.ms=500
                 """);
     }
 
