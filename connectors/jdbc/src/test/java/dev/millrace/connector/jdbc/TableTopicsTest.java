@@ -166,6 +166,18 @@ class TableTopicsTest extends LogFixture {
     }
 
     @Test
+    void offsets_of_a_log_without_claims_keep_the_topic_after_a_change_of_the_letter_case() {
+        use(Kind.LOG_MIRROR);
+        create("\"Users\"");
+        topicsOf("\"Users\"");
+        source.offsets.keySet().removeIf(TestSource::isClaim);
+
+        sql("alter table \"Users\" rename to users");
+
+        assertThat(topicsOf("users")).containsExactly("Users");
+    }
+
+    @Test
     void rows_without_a_key_are_not_copied_again_after_a_change_of_the_letter_case() {
         use(Kind.THREE_PLAIN_TASKS);
         source.set("poll.interval.ms=-1");

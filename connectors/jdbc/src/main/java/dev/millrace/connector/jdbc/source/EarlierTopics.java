@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.source;
 import dev.millrace.connector.jdbc.source.TopicNames.Form;
 import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
+import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,6 +50,19 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
             forms.put(plain.size() == 1 ? plain.get(0) : oldest(plain), Form.PLAIN);
         }
         return forms;
+    }
+
+    /** Returns the claim of a table whose name had another letter case when its log was last read. Only a log's offsets list the topics. */
+    Optional<TopicClaim> inOtherCase(QualifiedName table) {
+        TableName name = table.name();
+        String prefix = config.topics.prefix();
+        return Stream.ofNullable(offsets.offset(MirroredTables.PARTITION))
+                .flatMap(listed -> Stream.of(
+                        String.valueOf(listed.get(MirroredTables.TOPICS)).split(",")))
+                .filter(topic -> topic.equalsIgnoreCase(prefix + name.table()))
+                .map(topic -> topic.substring(prefix.length()))
+                .map(former -> new TopicClaim(former, TableName.in(name.schema(), former), name, List.of()))
+                .findFirst();
     }
 
     /** Returns whether the offsets name such a topic. */

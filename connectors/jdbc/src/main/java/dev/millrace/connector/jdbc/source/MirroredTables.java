@@ -32,7 +32,7 @@ final class MirroredTables {
     /** Lists the topics. The state of any other is void, since its changes were left out. */
     static final Map<String, String> PARTITION = Map.of(Mirror.PARTITION, "#tables");
 
-    private static final String TOPICS = "topics";
+    static final String TOPICS = "topics";
 
     private final SourceConfig config;
     private final Relations relations;

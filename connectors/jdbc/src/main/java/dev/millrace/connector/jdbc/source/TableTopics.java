@@ -155,6 +155,13 @@ final class TableTopics {
             earlier.of(open, (table, form) -> claim(table, form) == null).forEach(this::claimFor);
         }
         for (QualifiedName table : open) {
+            if (config.isMirror
+                    && names.keepsNames()
+                    && formOf(table) == null
+                    && claim(table, Form.PLAIN) == null
+                    && rivals.size() == 1) {
+                earlier.inOtherCase(table).ifPresent(claim -> put(table, Form.PLAIN, claim));
+            }
             if (formOf(table) == null) {
                 choose(
                         table,
