@@ -41,7 +41,7 @@ public final class ValueException extends Exception implements Problem.Carrier {
 
     /** Returns this failure with advice after its reason. */
     public ValueException withRemedy(String remedy) {
-        return new ValueException(path, innermostField, Text.of(reason, Term.of(Term.Kind.REMEDY, ": ", ""), remedy));
+        return new ValueException(path, innermostField, Text.withRemedy(reason, remedy));
     }
 
     public boolean hasRemedy() {

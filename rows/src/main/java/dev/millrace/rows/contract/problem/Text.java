@@ -51,6 +51,11 @@ public record Text(List<Term> terms) {
         return fill(template, Arrays.asList(values).iterator());
     }
 
+    /** Joins a cause and its remedy with a colon. */
+    public static Text withRemedy(Object cause, Object remedy) {
+        return of(cause, Term.of(Term.Kind.REMEDY, ": ", ""), remedy);
+    }
+
     private static Text fill(String template, Iterator<?> values) {
         List<@Nullable Object> parts = new ArrayList<>();
         int end = 0;

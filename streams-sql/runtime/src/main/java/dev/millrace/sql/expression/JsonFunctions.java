@@ -1,6 +1,7 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Numbers;
 import dev.millrace.sql.plan.SqlType;
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ final class JsonFunctions {
     }
 
     private static Binding.Unary<String> valueAt(String written) throws ValueException {
-        String problem = "is an unsupported path: use names and positions, as in $.items[0].name";
+        Text problem = Text.withRemedy("is an unsupported path", "use names and positions, as in $.items[0].name");
         String path = written.trim().replaceFirst("^lax +", "");
         Operands.require(path.startsWith("$"), problem);
         List<Object> steps = new ArrayList<>();

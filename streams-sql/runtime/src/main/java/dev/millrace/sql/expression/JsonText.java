@@ -115,7 +115,7 @@ record JsonText(String type, Map<String, String> members) {
     }
 
     List<String> elements() throws ValueException {
-        Operands.require(isArray(), "is no JSON array: check it with json_typeof");
+        Operands.require(isArray(), "is no JSON array", "check it with json_typeof");
         return List.copyOf(members.values());
     }
 

@@ -18,7 +18,8 @@ final class Like {
         for (int at = 0; at < codes.length; at++) {
             int code = codes[at] == '%' ? MANY : codes[at] == '_' ? ONE : codes[at];
             if (codes[at] == escape) {
-                Operands.require(++at < codes.length, "is a pattern that ends with its escape character: double that");
+                Operands.require(
+                        ++at < codes.length, "is a pattern that ends with its escape character", "double that");
                 code = codes[at];
             }
             parts.add(ignoresCase && code > 0 ? Character.toLowerCase(code) : code);
@@ -29,7 +30,7 @@ final class Like {
 
     /** Returns the code point, or -1 for none. */
     static int escape(String text) throws ValueException {
-        Operands.require(TextFunctions.length(text) <= 1, "is an escape of several characters: give one, or none");
+        Operands.require(TextFunctions.length(text) <= 1, "is an escape of several characters", "give one, or none");
         return text.isEmpty() ? -1 : text.codePointAt(0);
     }
 

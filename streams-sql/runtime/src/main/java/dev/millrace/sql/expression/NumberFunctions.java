@@ -100,7 +100,7 @@ final class NumberFunctions {
 
     static <N extends Number> N divisor(N number) throws ValueException {
         boolean isZero = number instanceof BigDecimal decimal ? decimal.signum() == 0 : number.doubleValue() == 0;
-        Operands.require(!isZero, "causes a division by zero: divide by nullif(x, 0)");
+        Operands.require(!isZero, "causes a division by zero", "divide by nullif(x, 0)");
         return number;
     }
 

@@ -98,7 +98,14 @@ final class Operands {
         }
     }
 
-    static void require(boolean holds, String otherwise) throws ValueException {
+    static void require(boolean holds, String otherwise, String remedy) throws ValueException {
+        if (!holds) {
+            throw new ValueException(otherwise).withRemedy(remedy);
+        }
+    }
+
+    /** @param otherwise the reason, as {@link ValueException} takes it */
+    static void require(boolean holds, Object otherwise) throws ValueException {
         if (!holds) {
             throw new ValueException(otherwise);
         }

@@ -74,7 +74,8 @@ final class PatternFunctions {
     private static Binding.Unary<String> extractAll(Arguments a) throws ValueException {
         Pattern pattern = Regex.compile(a.text(1), "", true);
         int group = a.integer(2);
-        Operands.require(group >= 0 && group <= pattern.groupCount(), "is no group of the pattern: count them from 1");
+        Operands.require(
+                group >= 0 && group <= pattern.groupCount(), "is no group of the pattern", "count them from 1");
         return text -> all(pattern, text, true, match -> match.group(group));
     }
 

@@ -3,6 +3,7 @@ package dev.millrace.sql.expression;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -17,9 +18,9 @@ final class Regex {
     private static final int SIZE_MAX = 1000;
 
     private static final int DEPTH_MAX = 50;
-    private static final String INVALID = "is no valid regular expression: correct it";
-    private static final String UNSUPPORTED =
-            "has a back reference, a lookaround, a word boundary or an unknown escape: write the pattern without it";
+    private static final Text INVALID = Text.withRemedy("is no valid regular expression", "correct it");
+    private static final Text UNSUPPORTED = Text.withRemedy(
+            "has a back reference, a lookaround, a word boundary or an unknown escape", "write the pattern without it");
     private static final String LETTERS = "\\pL\\pM\\p{Nl}";
     private static final java.util.regex.Pattern QUANTIFIER =
             java.util.regex.Pattern.compile("(?:[*+?]|\\{(?:\\d{1,3},)?(\\d{1,3}),?})(\\?)?");
@@ -43,13 +44,14 @@ final class Regex {
 
     /** @param extracts whether the extent of a match matters */
     static Pattern compile(String source, String flags, boolean extracts) throws ValueException {
-        Operands.require(flags.matches("[ic]*"), "has an unsupported flag: use i, or g where all matches count");
+        Operands.require(flags.matches("[ic]*"), "has an unsupported flag", "use i, or g where all matches count");
         Regex regex = new Regex(source, flags.endsWith("i"));
         String translated = regex.alternatives(0).text();
         Operands.require(regex.at == source.length(), INVALID);
         Operands.require(
                 !(extracts && regex.hasGreedy && regex.hasLazy),
-                "mixes lazy quantifiers with greedy ones or with |: use one kind");
+                "mixes lazy quantifiers with greedy ones or with |",
+                "use one kind");
         try {
             return Pattern.compile(translated, Pattern.DOTALL | (regex.hasLazy ? 0 : Pattern.LONGEST_MATCH));
         } catch (PatternSyntaxException e) {
@@ -80,7 +82,7 @@ final class Regex {
 
     private Part quantified(int depth) throws ValueException {
         int sizeBefore = size++;
-        Operands.require(depth < DEPTH_MAX, "is a pattern with too many levels: simplify it");
+        Operands.require(depth < DEPTH_MAX, "is a pattern with too many levels", "simplify it");
         Part part = atom(depth);
         Matcher quantifier = QUANTIFIER.matcher(source).region(at, source.length());
         if (quantifier.lookingAt()) {
@@ -93,7 +95,7 @@ final class Regex {
             size = sizeBefore + (size - sizeBefore) * times;
             part = new Part(part.text() + text, part.width() * (text.matches("[*+].?|.*,}.?") ? SIZE_MAX : times));
         }
-        Operands.require(size <= SIZE_MAX, "is a pattern of more than " + SIZE_MAX + " steps: simplify it");
+        Operands.require(size <= SIZE_MAX, "is a pattern of more than " + SIZE_MAX + " steps", "simplify it");
         return part;
     }
 

@@ -195,7 +195,7 @@ final class TextFunctions {
     }
 
     private static String part(List<String> parts, int position) throws ValueException {
-        Operands.require(position != 0, "is the position 0: count from 1, or back from -1");
+        Operands.require(position != 0, "is the position 0", "count from 1, or back from -1");
         int at = position > 0 ? position - 1 : parts.size() + position;
         return at >= 0 && at < parts.size() ? parts.get(at) : "";
     }
@@ -230,7 +230,7 @@ final class TextFunctions {
 
     private static Binding.Unary<Object> coding(String format) throws ValueException {
         boolean isHex = format.equalsIgnoreCase("hex");
-        Operands.require(isHex || format.equalsIgnoreCase("base64"), "is an unsupported format: use hex or base64");
+        Operands.require(isHex || format.equalsIgnoreCase("base64"), "is an unsupported format", "use hex or base64");
         return value -> value instanceof byte[] bytes ? encode(bytes, isHex) : decode((String) value, isHex);
     }
 

@@ -1,6 +1,7 @@
 package dev.millrace.sql.expression;
 
 import dev.millrace.rows.ValueException;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.sql.plan.Expression.Call;
 import dev.millrace.sql.plan.Expression.Literal;
@@ -37,7 +38,8 @@ final class TimeFields {
 
     private static final Set<String> UNBOUNDED = Set.of("epoch", "year", "isoyear", "decade", "century", "millennium");
     private static final Set<String> FRACTIONAL = Set.of("epoch", "second", "millisecond");
-    private static final String NO_UNIT = "is no supported unit for this type: see docs/sql/functions.md";
+    private static final Text NO_UNIT =
+            Text.withRemedy("is no supported unit for this type", "see docs/sql/functions.md");
 
     private TimeFields() {}
 

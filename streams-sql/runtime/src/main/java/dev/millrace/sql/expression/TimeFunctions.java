@@ -106,7 +106,7 @@ final class TimeFunctions {
         String region = known.contains(name)
                 ? name
                 : known.stream().filter(name::equalsIgnoreCase).findAny().orElse("");
-        Operands.require(region.contains("/"), "has no known time zone: use UTC, or a region such as Europe/Berlin");
+        Operands.require(region.contains("/"), "has no known time zone", "use UTC, or a region such as Europe/Berlin");
         return ZoneId.of(region);
     }
 
@@ -175,7 +175,7 @@ final class TimeFunctions {
 
     private static Binding.Unary<LocalDateTime> bins(Arguments a) throws ValueException {
         Duration stride = ((Interval) a.get(0)).toDuration();
-        Operands.require(stride.compareTo(Duration.ZERO) > 0, "is a stride of zero or less: make it positive");
+        Operands.require(stride.compareTo(Duration.ZERO) > 0, "is a stride of zero or less", "make it positive");
         LocalDateTime origin = (LocalDateTime) a.get(2);
         BigDecimal seconds = Interval.seconds(stride);
         return finite(time -> {
