@@ -38,8 +38,10 @@ public record Place(Places places, List<String> path) {
 
     /** Returns the exception for a mistake here. Its parts have the cause and the remedy. */
     public PipelineException error(Object... text) {
-        return new PipelineException(Problem.of(Code.INVALID_PIPELINE, at(), ": ", key(), ": ", Text.of(text))
-                .about(key()));
+        // A connector's problem keeps its code: an unreachable database is no mistake of the file.
+        Code code = text[text.length - 1] instanceof Problem cause ? cause.code() : Code.INVALID_PIPELINE;
+        return new PipelineException(
+                Problem.of(code, at(), ": ", key(), ": ", Text.of(text)).about(key()));
     }
 
     /** Returns the keys with dots. The line tells the items of a list apart. */

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.sql;
 
 import dev.millrace.connect.access.HttpRole;
 import dev.millrace.connect.access.Needs;
+import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.Secrets;
@@ -11,7 +12,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -30,16 +32,20 @@ public final class DescriptionsResource {
 
     @POST
     @Needs(HttpRole.ADMINISTER)
-    public List<DescribedTopic> describe(Descriptions.@Nullable Request body) {
+    public Response describe(Descriptions.@Nullable Request body) {
         if (body == null) {
             throw RequestRefusedException.badRequest("The body is empty: send the request as a JSON object");
         }
         Secrets secrets = worker.worker().secrets();
         try {
-            return new WorkerDescriptions(worker.settings(), worker.tableCheck(), secrets).of(body);
+            return Response.ok(new WorkerDescriptions(worker.settings(), worker.tableCheck(), secrets).of(body))
+                    .build();
         } catch (KafkaException e) {
-            throw RequestRefusedException.badRequest(secrets.hide(String.valueOf(e.getMessage())))
-                    .as(Problem.from(e).code());
+            // The command words the problem with the keys of its file.
+            Problem problem = Problem.from(e).hide(secrets::hide).hide(KnownSecrets.OF_PROCESS::hide);
+            return Response.status(400)
+                    .entity(Map.of("error_code", 400, "message", problem.toString(), "problem", problem))
+                    .build();
         }
     }
 }

@@ -191,7 +191,11 @@ public final class RestClient {
             return Code.OTHER.of(
                     "{} redirects the request, and commands follow no redirect: name the final URL", address);
         }
-        String message = json(response).path("message").asText(foreign(response));
+        JsonNode body = json(response);
+        if (body.path("problem").has("text")) {
+            return as(body.get("problem"), Problem.class);
+        }
+        String message = body.path("message").asText(foreign(response));
         return response.headers()
                 .firstValue(ErrorMapper.PROBLEM)
                 .map(code -> Problem.of(JSON.convertValue(code, Code.class), message))

@@ -4,6 +4,7 @@ import dev.millrace.cli.ShellText;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,17 +27,18 @@ record ArgumentWords(Path file, GeneratedPipeline pipeline, String sourceArgumen
                 .text()
                 .terms();
         boolean isOfSink = problem.text().all(Term.Kind.KEY).limit(1).anyMatch(key -> isIn(key, sink()));
-        List<String> words = new ArrayList<>();
+        List<Term> words = new ArrayList<>();
         for (int i = 0; i < terms.size(); i++) {
             boolean isFurtherOption = i > 0
                     && terms.get(i - 1).kind() == Term.Kind.KEY
                     && terms.get(i).kind() == Term.Kind.KEY;
-            words.add((isFurtherOption ? " " : "") + word(terms.get(i), isOfSink));
+            words.add(terms.get(i).as((isFurtherOption ? " " : "") + word(terms.get(i), isOfSink)));
         }
         // A part and its URL are the same argument.
-        boolean repeats =
-                words.size() > 3 && words.get(1).equals(": ") && words.get(0).equals(words.get(2));
-        return problem.withText(String.join("", words.subList(repeats ? 2 : 0, words.size())));
+        boolean repeats = words.size() > 3
+                && words.get(1).text().equals(": ")
+                && words.get(0).text().equals(words.get(2).text());
+        return problem.withText(new Text(words.subList(repeats ? 2 : 0, words.size())));
     }
 
     private String word(Term term, boolean isOfSink) {

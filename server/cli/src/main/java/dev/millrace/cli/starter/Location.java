@@ -3,6 +3,7 @@ package dev.millrace.cli.starter;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.end.EndType;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +92,9 @@ public record Location(
     void requirePresent() {
         Path file = isUrl || value.matches("(?s).*[*?\\[{].*") ? database : Path.of(value);
         if (file != null && !Files.exists(file)) {
-            throw new UserError(file + " does not exist: check the path");
+            throw Code.MISSING_TABLE
+                    .of("{} does not exist: check the path", file)
+                    .inside(UserError::new);
         }
     }
 

@@ -45,6 +45,7 @@ class ArgumentWordsTest {
                         SOURCE.apply(Code.BAD_ROW.of(
                                 "{}: 'row of source.x'", Term.of(Term.Kind.ROW, "record from {}", "source.orders"))),
                         "row of table orders: 'row of source.x'"),
+                Arguments.of(SINK.apply(Code.OTHER.of("is gone; {start-again}")), "is gone; start again with --fresh"),
                 Arguments.of(SINK.apply(Code.OTHER.of("{start-again}")), "start again with --fresh"),
                 Arguments.of(
                         Code.OTHER.of("can't read sources.csv for this table: gone"),
@@ -65,7 +66,10 @@ class ArgumentWordsTest {
                 false,
                 null);
 
-        assertThat(new ArgumentWords(Path.of("p.yaml"), new GeneratedPipeline(input, null), "FROM").apply(message))
-                .hasToString(worded);
+        Problem problem =
+                new ArgumentWords(Path.of("p.yaml"), new GeneratedPipeline(input, null), "FROM").apply(message);
+
+        assertThat(problem).hasToString(worded);
+        assertThat(problem.getRemedy().isEmpty()).isEqualTo(message.getRemedy().isEmpty());
     }
 }

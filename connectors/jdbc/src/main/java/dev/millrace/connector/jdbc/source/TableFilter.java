@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.NearestName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.HashSet;
@@ -183,11 +184,10 @@ public final class TableFilter {
                 Text remedy = NearestName.among(name, known)
                         .map(nearest -> Text.format(": did you mean {}?", Printable.line(nearest)))
                         .orElse(Text.format(", and the database has none; check its URL"));
-                throw SettingException.of(
+                throw new SettingException(
                         SourceSettings.PATTERNS,
-                        "no table matches '{}'{}",
-                        Term.table(name).as(Printable.line(name)),
-                        remedy);
+                        Code.MISSING_TABLE.of(
+                                "no table matches '{}'{}", Term.table(name).as(Printable.line(name)), remedy));
             }
         }
     }

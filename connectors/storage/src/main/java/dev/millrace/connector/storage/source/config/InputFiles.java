@@ -9,7 +9,7 @@ import dev.millrace.connector.storage.store.StoreException;
 import dev.millrace.connector.storage.store.UnavailableException;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.contract.problem.Code;
-import dev.millrace.rows.contract.problem.Text;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -241,20 +241,22 @@ public final class InputFiles {
         }
     }
 
-    private Object nothingIn(String entry) {
+    private Problem nothingIn(String entry) {
         Location path = path(entry);
         if (isFolder(path)) {
-            return Text.format(
+            return Code.MISSING_TABLE.of(
                     "no file in {} has a name that {input.file.pattern={}} matches; name the files, or change that setting;"
                             + " files of another format need their own source (type, or --from-type)",
                     path,
                     nameInFolder);
         }
         if (Glob.isGlob(entry)) {
-            return "no file matches " + path + "; check the pattern";
+            return Code.MISSING_TABLE.of("no file matches {}; check the pattern", path);
         }
-        return "no such file or folder: " + path + "; check the path"
-                + (entries.size() > 1 ? "; a comma that is part of a name is written \\," : "");
+        return Code.MISSING_TABLE.of(
+                "no such file or folder: {}; check the path{}",
+                path,
+                entries.size() > 1 ? "; a comma that is part of a name is written \\," : "");
     }
 
     private static boolean isModifiedBefore(Location file, long timeMs) throws IOException {
