@@ -7,6 +7,7 @@ import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.worker.ConfigSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.EachConnector;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorInfo;
 import dev.millrace.connect.worker.answer.ConnectorOffsets;
@@ -62,16 +63,8 @@ public final class ConnectorsResource {
             return worker.connectors();
         }
         Map<String, Map<String, Object>> expanded = new LinkedHashMap<>();
-        for (String connector : worker.connectors()) {
-            try {
-                expanded.put(connector, expand(connector, expand, caller));
-            } catch (RequestRefusedException e) {
-                if (e.status() != Response.Status.NOT_FOUND.getStatusCode()) {
-                    throw e;
-                }
-                // Deleted in the meantime.
-            }
-        }
+        EachConnector.read(worker, name -> Map.entry(name, expand(name, expand, caller)))
+                .forEach(each -> expanded.put(each.getKey(), each.getValue()));
         return expanded;
     }
 

@@ -88,7 +88,7 @@ public final class ErrorMapper implements ExceptionMapper<Exception> {
             return refused.status();
         }
         if (error instanceof CodeException code) {
-            return code.reason().status();
+            return code.status();
         }
         if (error instanceof WebApplicationException web) {
             return web.getResponse().getStatus();

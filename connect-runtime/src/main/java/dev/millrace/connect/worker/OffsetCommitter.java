@@ -7,6 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.utils.ThreadUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +22,8 @@ final class OffsetCommitter implements CommitSchedule, AutoCloseable {
 
     OffsetCommitter(long intervalMs) {
         this.intervalMs = intervalMs;
-        this.executor = new ScheduledThreadPoolExecutor(1, commits -> {
-            Thread thread = new Thread(commits, "connect-offset-commits");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.executor =
+                new ScheduledThreadPoolExecutor(1, ThreadUtils.createThreadFactory("connect-offset-commits", true));
         this.executor.setRemoveOnCancelPolicy(true);
         this.executor.prestartCoreThread(); // Started by a task, the thread would give that task all its warnings.
     }

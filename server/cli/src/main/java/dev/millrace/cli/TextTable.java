@@ -2,24 +2,37 @@ package dev.millrace.cli;
 
 import dev.millrace.server.TerminalText;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Formats rows as a table. Columns are as wide as necessary, and numbers are aligned to the right. */
 public final class TextTable {
 
     private final List<List<String>> rows = new ArrayList<>();
     private final int columns;
-    private final int firstFigure;
+    private int firstFigure;
 
-    public TextTable(List<String> header) {
-        this(header, header.size());
+    public TextTable(String... header) {
+        this(List.of(header));
     }
 
-    /** Creates a table whose columns from this one on are aligned to the right, also with units and unknown figures. */
-    public TextTable(List<String> header, int firstFigure) {
-        this.firstFigure = firstFigure;
+    public TextTable(List<String> header) {
         this.columns = header.size();
+        this.firstFigure = columns;
         add(header);
+    }
+
+    /** Aligns the columns from this one on to the right, also with units and unknown figures. */
+    public TextTable figuresFrom(int column) {
+        firstFigure = column;
+        return this;
+    }
+
+    /** Adds a row. A dash stands for null. */
+    public void add(@Nullable Object... cells) {
+        add(Arrays.stream(cells).map(cell -> Objects.toString(cell, "-")).toList());
     }
 
     public void add(List<String> row) {
@@ -28,6 +41,10 @@ public final class TextTable {
         }
         // A line feed in a cell would start another row.
         rows.add(row.stream().map(TerminalText::line).toList());
+    }
+
+    public List<String> lines() {
+        return render().lines().toList();
     }
 
     /** Returns one line per row, each with a line feed. */

@@ -12,20 +12,6 @@ public record Messages(UnaryOperator<String> change, UnaryOperator<Problem> chan
         return error == null || error.isEmpty() ? error : change.apply(error);
     }
 
-    public ConnectorStatus of(ConnectorStatus status) {
-        ConnectorStatus.Connector own = status.connector();
-        return new ConnectorStatus(
-                status.name(),
-                new ConnectorStatus.Connector(own.state(), own.workerId(), textOrNull(own.trace()), own.version()),
-                status.tasks().stream().map(this::of).toList(),
-                status.type());
-    }
-
-    public ConnectorStatus.Task of(ConnectorStatus.Task task) {
-        return new ConnectorStatus.Task(
-                task.id(), task.state(), task.workerId(), textOrNull(task.trace()), task.version());
-    }
-
     public StatusDetails of(StatusDetails details) {
         return new StatusDetails(
                 details.name(),

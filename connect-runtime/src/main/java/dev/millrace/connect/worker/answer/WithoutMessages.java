@@ -41,11 +41,17 @@ public final class WithoutMessages {
     }
 
     public static ConnectorStatus of(ConnectorStatus status) {
-        return HIDING.of(status);
+        ConnectorStatus.Connector own = status.connector();
+        return new ConnectorStatus(
+                status.name(),
+                new ConnectorStatus.Connector(own.state(), own.workerId(), textOrNull(own.trace()), own.version()),
+                status.tasks().stream().map(WithoutMessages::of).toList(),
+                status.type());
     }
 
     public static ConnectorStatus.Task of(ConnectorStatus.Task task) {
-        return HIDING.of(task);
+        return new ConnectorStatus.Task(
+                task.id(), task.state(), task.workerId(), textOrNull(task.trace()), task.version());
     }
 
     public static StatusDetails of(StatusDetails details) {

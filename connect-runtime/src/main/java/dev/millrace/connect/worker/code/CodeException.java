@@ -7,33 +7,15 @@ public final class CodeException extends ConnectException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The kinds of refusal. */
-    public enum Reason {
-        INVALID(400),
-        FORBIDDEN(403),
-        MISSING(404),
-        TOO_LARGE(413);
+    private final int status;
 
-        private final int status;
-
-        Reason(int status) {
-            this.status = status;
-        }
-
-        /** Returns the HTTP status. */
-        public int status() {
-            return status;
-        }
-    }
-
-    private final Reason reason;
-
-    CodeException(Reason reason, String message) {
+    /** @param status the HTTP status */
+    CodeException(int status, String message) {
         super(message);
-        this.reason = reason;
+        this.status = status;
     }
 
-    public Reason reason() {
-        return reason;
+    public int status() {
+        return status;
     }
 }

@@ -58,8 +58,7 @@ final class CodeGuard {
     }
 
     private static CodeException refusal(String cause, String remedy) {
-        return new CodeException(
-                CodeException.Reason.FORBIDDEN, "the worker takes no code of jobs, because " + cause + ": " + remedy);
+        return new CodeException(403, "the worker takes no code of jobs, because " + cause + ": " + remedy);
     }
 
     private static boolean isLoopback(String address) {

@@ -94,7 +94,7 @@ public final class CodeStore implements AutoCloseable {
     public String beginUpload(String digest, long sizeBytes) {
         if (sizeBytes < 1 || sizeBytes > ARTIFACT_BYTES_MAX) {
             throw new CodeException(
-                    sizeBytes < 1 ? CodeException.Reason.INVALID : CodeException.Reason.TOO_LARGE,
+                    sizeBytes < 1 ? 400 : 413,
                     "the artifact has " + sizeBytes + " bytes: send a jar of at most " + (ARTIFACT_BYTES_MAX >> 20)
                             + " MiB");
         }

@@ -55,8 +55,7 @@ public final class Digests {
     static void requireValid(String text) {
         if (!DIGEST.matcher(text).matches()) {
             throw new CodeException(
-                    CodeException.Reason.INVALID,
-                    "'" + abbreviate(text) + "' is no SHA-256 digest: write 64 hexadecimal digits in lower case");
+                    400, "'" + abbreviate(text) + "' is no SHA-256 digest: write 64 hexadecimal digits in lower case");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.millrace.connect.worker.code;
 
-import dev.millrace.connect.worker.code.CodeException.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -84,7 +83,7 @@ final class StoredCode {
         Upload upload = find(id, known).orElseGet(() -> require(id));
         if (upload.complete() || piece < 0 || piece >= upload.pieces() || bytes.length != upload.pieceBytes(piece)) {
             throw new CodeException(
-                    Reason.INVALID,
+                    400,
                     "upload " + id + " takes no piece " + piece + " of " + bytes.length + " bytes: cut its "
                             + upload.sizeBytes() + " bytes into pieces of " + Upload.PIECE_BYTES
                             + ", and send them before it is completed");
@@ -102,8 +101,7 @@ final class StoredCode {
 
     private Upload require(String id) {
         return find(id, read())
-                .orElseThrow(() ->
-                        new CodeException(Reason.MISSING, "upload " + id + " is unknown or too old: begin it again"));
+                .orElseThrow(() -> new CodeException(404, "upload " + id + " is unknown or too old: begin it again"));
     }
 
     private Optional<Upload> find(String id, List<Upload> uploads) {
@@ -147,7 +145,7 @@ final class StoredCode {
             return cache.get().put(upload.digest(), file -> {
                 if (!assemble(upload, file) || !Digests.of(file).equals(upload.digest())) {
                     throw new CodeException(
-                            Reason.INVALID,
+                            400,
                             "the stored pieces of the code " + Digests.abbreviate(upload.digest())
                                     + " don't match its digest: upload it again with millrace apply");
                 }
@@ -216,7 +214,7 @@ final class StoredCode {
 
     private static CodeException missing(String digest) {
         return new CodeException(
-                Reason.MISSING,
+                404,
                 "the code " + Digests.abbreviate(digest)
                         + " is not in the cluster: deploy the job with millrace apply");
     }

@@ -44,13 +44,13 @@ record LocalReport(
         if (running == 0) {
             return List.of("cluster stopped; its data stays in " + data);
         }
-        var table = new TextTable(List.of("node", "address", "pid", "log"));
+        var table = new TextTable("node", "address", "pid", "log");
         for (Member node : nodes) {
-            table.add(List.of(
-                    Integer.toString(node.id()),
+            table.add(
+                    node.id(),
                     node.address(),
                     node.pid() == null ? "stopped" : node.pid().toString(),
-                    node.log()));
+                    node.log());
         }
         String urls = nodes.stream().map(Member::http).filter(Objects::nonNull).collect(Collectors.joining(","));
         String http = urls.isEmpty() ? "" : "\nconsole and /metrics " + urls;

@@ -15,11 +15,11 @@ record RebalanceReport(boolean dryRun, List<Move> moves) implements Report {
         if (!dryRun) {
             return List.of("partitions changed: " + moves.size() + ", replicas copied: " + copies);
         }
-        var table = new TextTable(List.of("partition", "from", "to"));
-        moves.forEach(move -> table.add(List.of(
+        var table = new TextTable("partition", "from", "to");
+        moves.forEach(move -> table.add(
                 move.topic() + "-" + move.partition(),
                 move.from().toString(),
-                move.to().toString())));
+                move.to().toString()));
         return (table.render() + "dry run; partitions to change: " + moves.size() + ", replicas to copy: " + copies)
                 .lines()
                 .toList();

@@ -20,25 +20,24 @@ public record StatusReport(@JsonValue ClusterStatus status) implements Report {
 
     @Override
     public List<String> lines() {
-        var table =
-                new TextTable(List.of("node", "address", "rack", "roles", "state", "leads", "replicas", "out of sync"));
+        var table = new TextTable("node", "address", "rack", "roles", "state", "leads", "replicas", "out of sync");
         for (ClusterStatus.Member node : status.nodes()) {
-            table.add(List.of(
-                    Integer.toString(node.id()),
+            table.add(
+                    node.id(),
                     node.address(),
                     Objects.requireNonNullElse(node.rack(), ""),
                     String.join(",", node.roles()),
                     node.state(),
-                    Long.toString(node.leads()),
-                    Long.toString(node.replicas()),
-                    Long.toString(node.outOfSync())));
+                    node.leads(),
+                    node.replicas(),
+                    node.outOfSync());
         }
         List<String> lines = new ArrayList<>();
         lines.add("cluster " + status.clusterId() + ": "
                 + (status.activeController() == null
                         ? "no active controller"
                         : "the active controller is node " + status.activeController()));
-        lines.addAll(table.render().lines().toList());
+        lines.addAll(table.lines());
         lines.add("partitions: " + status.partitions() + ", under-replicated: " + status.underReplicated()
                 + ", without a leader: " + status.withoutLeader());
         if (status.activeController() == null) {

@@ -124,20 +124,20 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
     }
 
     public List<String> lines(boolean traces) {
-        var table = new TextTable(List.of(
-                "part", "type", "state", "tasks", "records", "per second", "lag", "failed records", "failures"));
+        var table = new TextTable(
+                "part", "type", "state", "tasks", "records", "per second", "lag", "failed records", "failures");
         List<String> errors = new ArrayList<>();
         for (Part part : parts) {
-            table.add(List.of(
+            table.add(
                     part.name(),
                     part.type(),
                     part.state(),
                     part.status().taskStates(),
-                    Long.toString(part.records()),
-                    Long.toString(part.recordsPerSecond()),
+                    part.records(),
+                    part.recordsPerSecond(),
                     Objects.toString(part.lag(), ""),
-                    Long.toString(part.failedRecords()),
-                    Integer.toString(part.failures())));
+                    part.failedRecords(),
+                    part.failures());
             List<String> notes = new Condition(part.trouble(), part.warnings())
                     .lines(part.status().failures().isEmpty());
             if (!notes.isEmpty()) {
@@ -153,7 +153,7 @@ public record DeploymentDescription(String deployment, List<Part> parts) {
         }
         List<String> lines = new ArrayList<>(List.of(
                 "deployment " + deployment + (parts.stream().anyMatch(Part::hasTrouble) ? ": " + state() : ""), ""));
-        lines.addAll(table.render().lines().toList());
+        lines.addAll(table.lines());
         parts.forEach(part -> lines.addAll(MirrorText.lines(part.name(), part.mirror())));
         lines.addAll(errors);
         return lines;

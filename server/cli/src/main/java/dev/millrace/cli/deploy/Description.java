@@ -68,7 +68,7 @@ public record Description(
         status.parts()
                 .forEach(part -> table.add(
                         header.stream().map(column -> cell(part, column)).toList()));
-        lines.addAll(table.render().lines().toList());
+        lines.addAll(table.lines());
         lines.addAll(MirrorText.lines(name, MirrorText.read(details)));
         for (Status.Part part : status.parts()) {
             List<String> failures = failures(part, traces);

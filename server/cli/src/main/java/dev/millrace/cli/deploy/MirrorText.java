@@ -36,8 +36,8 @@ final class MirrorText {
             title += ", the database keeps " + (mirror.halted() ? "at least " : "") + Figures.bytes(retainedBytes)
                     + " of log";
         }
-        var table = new TextTable(List.of("table", "phase"));
-        mirror.phases().forEach((topic, phase) -> table.add(List.of(topic, phase)));
+        var table = new TextTable("table", "phase");
+        mirror.phases().forEach((topic, phase) -> table.add(topic, phase));
         return Stream.concat(Stream.of("", title), table.render().indent(2).lines())
                 .toList();
     }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Time;
 
 /** Waits until connectors have reached their target states or have failed. */
 public record StatusWatch(RestClient client, Duration timeout, Duration settle, Consumer<String> progress) {
@@ -49,8 +49,8 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
         Map<String, Settling> waiting = new TreeMap<>();
         targets.forEach((name, target) -> waiting.put(name, new Settling(target, settle.toMillis())));
         Map<String, Observed> outcomes = new TreeMap<>();
-        long deadlineMs = nowMs() + timeout.plus(settle).toMillis();
-        long progressMs = nowMs() + PROGRESS_INTERVAL_MS;
+        long deadlineMs = Time.SYSTEM.hiResClockMs() + timeout.plus(settle).toMillis();
+        long progressMs = Time.SYSTEM.hiResClockMs() + PROGRESS_INTERVAL_MS;
         while (true) {
             for (String name : List.copyOf(waiting.keySet())) {
                 // In this order, the status is at least as new as the flag.
@@ -61,18 +61,19 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
                         .orElse(null);
                 Status status = masking.status(name);
                 TargetState target = Objects.requireNonNull(targets.get(name));
-                boolean over = Objects.requireNonNull(waiting.get(name)).isOver(status, current, nowMs());
+                boolean over =
+                        Objects.requireNonNull(waiting.get(name)).isOver(status, current, Time.SYSTEM.hiResClockMs());
                 outcomes.put(name, new Observed(status, target, over && status.reached(target)));
                 if (over) {
                     waiting.remove(name);
                 }
             }
-            if (waiting.isEmpty() || nowMs() >= deadlineMs) {
+            if (waiting.isEmpty() || Time.SYSTEM.hiResClockMs() >= deadlineMs) {
                 return outcomes.values().stream().map(this::worded).toList();
             }
-            if (nowMs() >= progressMs) {
+            if (Time.SYSTEM.hiResClockMs() >= progressMs) {
                 progress.accept("waiting for " + String.join(", ", waiting.keySet()));
-                progressMs = nowMs() + PROGRESS_INTERVAL_MS;
+                progressMs = Time.SYSTEM.hiResClockMs() + PROGRESS_INTERVAL_MS;
             }
             Thread.sleep(POLL_MS);
         }
@@ -85,9 +86,5 @@ public record StatusWatch(RestClient client, Duration timeout, Duration settle, 
         }
         var worded = WordedStatus.of(client, status, new Connectors(client).summary(status.name()));
         return new Observed(worded.status(), outcome.target(), outcome.reached());
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 }

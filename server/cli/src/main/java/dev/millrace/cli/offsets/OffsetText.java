@@ -26,19 +26,17 @@ public final class OffsetText {
                                 Objects.toString(row.end(), ""),
                                 Objects.toString(row.lag(), ""))
                         .subList(0, columns)));
-        return positions.offsets().isEmpty()
-                ? List.of("no offsets")
-                : table.render().lines().toList();
+        return positions.offsets().isEmpty() ? List.of("no offsets") : table.lines();
     }
 
     public static List<String> of(List<Positions.Move> moves) {
         if (moves.isEmpty()) {
             return List.of("no changes");
         }
-        var table = new TextTable(List.of("partition", "from", "to", "effect"));
-        moves.forEach(move -> table.add(List.of(
-                partitionText(move.partition()), offsetText(move.from()), offsetText(move.to()), move.effect())));
-        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        var table = new TextTable("partition", "from", "to", "effect");
+        moves.forEach(move -> table.add(
+                partitionText(move.partition()), offsetText(move.from()), offsetText(move.to()), move.effect()));
+        List<String> lines = new ArrayList<>(table.lines());
         List<Long> distances = moves.stream()
                 .map(Positions.Move::distance)
                 .filter(Objects::nonNull)

@@ -10,14 +10,13 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -256,9 +255,10 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private void wipe() {
-        try {
-            Path real = directory.toRealPath(); // A walk does not enter a symbolic link.
-            deleteBelow(real, path -> !path.equals(real) && !path.equals(real.resolve(MARK)));
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.filter(each -> !each.endsWith(MARK)).toList()) {
+                Utils.delete(file.toFile());
+            }
         } catch (IOException e) {
             throw new UserError("the data folder " + directory + " can't be removed: " + reason(e), e);
         }
@@ -270,7 +270,7 @@ final class DataDirectory implements AutoCloseable {
             return;
         }
         try {
-            deleteBelow(directory, path -> true);
+            Utils.delete(directory.toFile());
             Path above = directory.toAbsolutePath().normalize().getParent();
             while (above != null && !above.equals(lastThere)) {
                 Files.delete(above);
@@ -278,16 +278,6 @@ final class DataDirectory implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.warn("The data folder of a run that has come to nothing can't be removed: {}", reason(e));
-        }
-    }
-
-    private static void deleteBelow(Path root, Predicate<Path> unwanted) throws IOException {
-        try (var files = Files.walk(root)) {
-            List<Path> deepestFirst =
-                    files.filter(unwanted).sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
-                Files.delete(file);
-            }
         }
     }
 

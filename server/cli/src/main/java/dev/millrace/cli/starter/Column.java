@@ -56,13 +56,13 @@ public record Column(
 
     /** Returns a table of columns, with a line for each nested field, such as {@code items[].price}. */
     public static List<String> lines(List<Column> columns) {
-        var table = new TextTable(List.of("COLUMN", "TYPE"));
+        var table = new TextTable("COLUMN", "TYPE");
         columns.forEach(column -> column.addTo(table, column.name));
-        return table.render().lines().toList();
+        return table.lines();
     }
 
     private void addTo(TextTable table, String path) {
-        table.add(List.of(path, type));
+        table.add(path, type);
         fields.forEach(field -> field.addTo(table, path + (field.name.equals(ELEMENTS) ? "" : ".") + field.name));
     }
 }

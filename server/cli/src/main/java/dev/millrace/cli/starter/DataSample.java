@@ -150,7 +150,7 @@ public record DataSample(@Nullable String table, List<Column> columns, List<Json
         var cells = new TextTable(names);
         rows.forEach(row ->
                 cells.add(names.stream().map(name -> text(row.path(name))).toList()));
-        return cells.render().lines().toList();
+        return cells.lines();
     }
 
     private static boolean fits(List<String> lines, int width) {

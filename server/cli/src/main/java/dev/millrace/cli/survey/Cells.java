@@ -1,12 +1,9 @@
 package dev.millrace.cli.survey;
 
-import dev.millrace.cli.TextTable;
 import dev.millrace.cli.progress.Figures;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +36,5 @@ public final class Cells {
     /** Returns {@code 1 record} or {@code 2 records}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
-    /** Returns the lines of a table whose columns from this one on hold figures. */
-    static <T> List<String> table(List<String> header, int firstFigure, List<T> rows, Function<T, List<String>> cells) {
-        var table = new TextTable(header, firstFigure);
-        rows.forEach(row -> table.add(cells.apply(row)));
-        return table.render().lines().toList();
     }
 }

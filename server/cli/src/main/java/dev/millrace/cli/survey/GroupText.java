@@ -1,5 +1,6 @@
 package dev.millrace.cli.survey;
 
+import dev.millrace.cli.TextTable;
 import dev.millrace.operations.cluster.groups.GroupDetails;
 import dev.millrace.operations.cluster.groups.GroupPartition;
 import dev.millrace.operations.cluster.groups.GroupSummary;
@@ -14,17 +15,15 @@ public final class GroupText {
     private GroupText() {}
 
     public static List<String> list(List<GroupSummary> groups) {
-        return Cells.table(
-                List.of("group", "protocol", "state", "members", "topics", "lag"),
-                3,
-                groups,
-                group -> List.of(
-                        group.name(),
-                        group.type(),
-                        group.state(),
-                        Cells.of(group.members()),
-                        Cells.of(group.topics().size()),
-                        Cells.of(group.lag())));
+        var table = new TextTable("group", "protocol", "state", "members", "topics", "lag").figuresFrom(3);
+        groups.forEach(group -> table.add(
+                group.name(),
+                group.type(),
+                group.state(),
+                group.members(),
+                group.topics().size(),
+                group.lag()));
+        return table.lines();
     }
 
     public static List<String> details(GroupDetails details) {
@@ -41,16 +40,9 @@ public final class GroupText {
     }
 
     public static List<String> moves(List<OffsetMove> moves) {
-        return Cells.table(
-                List.of("topic", "partition", "from", "to", "effect"),
-                5,
-                moves,
-                move -> List.of(
-                        move.topic(),
-                        Cells.of(move.partition()),
-                        Cells.of(move.from()),
-                        Cells.of(move.to()),
-                        effect(move)));
+        var table = new TextTable("topic", "partition", "from", "to", "effect");
+        moves.forEach(move -> table.add(move.topic(), move.partition(), move.from(), move.to(), effect(move)));
+        return table.lines();
     }
 
     private static String effect(OffsetMove move) {
@@ -62,30 +54,26 @@ public final class GroupText {
     }
 
     private static List<String> partitions(List<GroupPartition> partitions) {
-        return Cells.table(
-                List.of("topic", "client", "partition", "offset", "end", "lag"),
-                2,
-                partitions,
-                partition -> List.of(
-                        partition.topic(),
-                        Cells.of(partition.clientId()),
-                        Cells.of(partition.partition()),
-                        Cells.of(partition.offset()),
-                        Cells.of(partition.end()),
-                        Cells.of(partition.lag())));
+        var table = new TextTable("topic", "client", "partition", "offset", "end", "lag").figuresFrom(2);
+        partitions.forEach(partition -> table.add(
+                partition.topic(),
+                partition.clientId(),
+                partition.partition(),
+                partition.offset(),
+                partition.end(),
+                partition.lag()));
+        return table.lines();
     }
 
     private static List<String> members(List<Member> members) {
-        return Cells.table(
-                List.of("client", "host", "member", "partitions"),
-                4,
-                members,
-                member -> List.of(
-                        member.clientId(),
-                        member.host(),
-                        member.id(),
-                        member.assignment().entrySet().stream()
-                                .map(topic -> topic.getKey() + " " + Cells.list(topic.getValue()))
-                                .collect(Collectors.joining("; "))));
+        var table = new TextTable("client", "host", "member", "partitions");
+        members.forEach(member -> table.add(
+                member.clientId(),
+                member.host(),
+                member.id(),
+                member.assignment().entrySet().stream()
+                        .map(topic -> topic.getKey() + " " + Cells.list(topic.getValue()))
+                        .collect(Collectors.joining("; "))));
+        return table.lines();
     }
 }

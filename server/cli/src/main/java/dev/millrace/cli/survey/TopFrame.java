@@ -1,5 +1,6 @@
 package dev.millrace.cli.survey;
 
+import dev.millrace.cli.TextTable;
 import dev.millrace.cli.deploy.DeploymentDescription;
 import dev.millrace.connect.health.Trouble;
 import dev.millrace.operations.cluster.groups.GroupSummary;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public record TopFrame(
     private record Table(List<String> header, int firstFigure, List<List<String>> rows) {
         List<String> lines(int count, int columns) {
             List<List<String>> shown = rows.subList(0, count);
-            List<String> whole = Cells.table(header, firstFigure, shown, row -> row);
+            List<String> whole = render(shown, Integer.MAX_VALUE);
             int excess = TerminalText.columns(whole.get(1)) - columns;
             if (excess <= 0) {
                 return whole;
@@ -42,10 +42,17 @@ public record TopFrame(
                     .mapToInt(row -> TerminalText.columns(TerminalText.line(row.get(0))))
                     .max()
                     .orElse(0);
-            int room = Math.max(NAME_COLUMNS_MIN, longest - excess);
-            return Cells.table(header, firstFigure, shown, row -> Stream.concat(
-                            Stream.of(shorten(row.get(0), room)), row.stream().skip(1))
-                    .toList());
+            return render(shown, Math.max(NAME_COLUMNS_MIN, longest - excess));
+        }
+
+        private List<String> render(List<List<String>> shown, int nameColumns) {
+            var table = new TextTable(header).figuresFrom(firstFigure);
+            for (List<String> row : shown) {
+                List<String> cells = new ArrayList<>(row);
+                cells.set(0, shorten(row.get(0), nameColumns));
+                table.add(cells);
+            }
+            return table.lines();
         }
 
         private static String shorten(String name, int columns) {

@@ -1,5 +1,6 @@
 package dev.millrace.cli.survey;
 
+import dev.millrace.cli.TextTable;
 import dev.millrace.operations.cluster.Setting;
 import dev.millrace.operations.cluster.topics.PartitionState;
 import dev.millrace.operations.cluster.topics.TopicChanges;
@@ -13,17 +14,15 @@ public final class TopicText {
     private TopicText() {}
 
     public static List<String> list(List<TopicSummary> topics) {
-        List<String> lines = new ArrayList<>(Cells.table(
-                List.of("topic", "partitions", "replicas", "records", "size", "per second"),
-                1,
-                topics,
-                topic -> List.of(
-                        topic.name(),
-                        Cells.of(topic.partitions()),
-                        Cells.of(topic.replicationFactor()),
-                        Cells.of(topic.records()),
-                        Cells.bytes(topic.sizeBytes()),
-                        Cells.rate(topic.recordsPerSecond()))));
+        var table = new TextTable("topic", "partitions", "replicas", "records", "size", "per second").figuresFrom(1);
+        topics.forEach(topic -> table.add(
+                topic.name(),
+                topic.partitions(),
+                topic.replicationFactor(),
+                topic.records(),
+                Cells.bytes(topic.sizeBytes()),
+                Cells.rate(topic.recordsPerSecond())));
+        List<String> lines = new ArrayList<>(table.lines());
         lines.addAll(troubles(topics));
         return lines;
     }
@@ -48,30 +47,25 @@ public final class TopicText {
     }
 
     public static List<String> partitions(List<PartitionState> partitions) {
-        return Cells.table(
-                List.of("partition", "leader", "replicas", "in sync", "start", "end", "records", "size"),
-                0,
-                partitions,
-                partition -> List.of(
-                        Cells.of(partition.partition()),
-                        Objects.toString(partition.leader(), "none"),
-                        Cells.list(partition.replicas()),
-                        Cells.list(partition.inSync()),
-                        Cells.of(partition.start()),
-                        Cells.of(partition.end()),
-                        Cells.of(partition.records()),
-                        Cells.bytes(partition.sizeBytes())));
+        var table = new TextTable("partition", "leader", "replicas", "in sync", "start", "end", "records", "size")
+                .figuresFrom(0);
+        partitions.forEach(partition -> table.add(
+                partition.partition(),
+                Objects.toString(partition.leader(), "none"),
+                Cells.list(partition.replicas()),
+                Cells.list(partition.inSync()),
+                partition.start(),
+                partition.end(),
+                partition.records(),
+                Cells.bytes(partition.sizeBytes())));
+        return table.lines();
     }
 
     public static List<String> settings(List<Setting> settings) {
-        return Cells.table(
-                List.of("setting", "value", "origin"),
-                3,
-                settings,
-                setting -> List.of(
-                        setting.name(),
-                        Objects.toString(setting.value(), ""),
-                        setting.changed() ? "changed" : "default"));
+        var table = new TextTable("setting", "value", "origin");
+        settings.forEach(setting -> table.add(
+                setting.name(), Objects.toString(setting.value(), ""), setting.changed() ? "changed" : "default"));
+        return table.lines();
     }
 
     /** Returns {@code 12 records in 3 partitions}. */

@@ -66,10 +66,10 @@ public final class AclText {
                                 acl.entry().host()),
                         LinkedHashMap::new,
                         Collectors.mapping(acl -> word(acl.entry().operation()), Collectors.joining(","))));
-        var table = new TextTable(List.of("user", "permission", "operations", "resource", "host"));
-        rows.forEach((row, operations) ->
-                table.add(List.of(row.user(), row.permission(), operations, row.resource(), row.host())));
-        return table.render().lines().toList();
+        var table = new TextTable("user", "permission", "operations", "resource", "host");
+        rows.forEach(
+                (row, operations) -> table.add(row.user(), row.permission(), operations, row.resource(), row.host()));
+        return table.lines();
     }
 
     /** Returns {@code topic orders}, {@code topic shop-*} for a prefix, or {@code cluster}. */

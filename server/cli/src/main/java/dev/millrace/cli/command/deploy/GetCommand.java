@@ -57,7 +57,7 @@ public final class GetCommand extends RestCommand {
 
         List<Row> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        var table = new TextTable(List.of("name", "type", "state", "tasks", "deployment"));
+        var table = new TextTable("name", "type", "state", "tasks", "deployment");
         for (DeploymentDescription.Part part : parts) {
             String name = part.name();
             String deployment = Objects.requireNonNull(selected.get(name)).deployment();
@@ -71,10 +71,9 @@ public final class GetCommand extends RestCommand {
                     part.warnings(),
                     part.problems()));
             new Condition(part.trouble(), part.warnings()).lines().forEach(line -> notes.add(name + ": " + line));
-            table.add(List.of(
-                    name, part.type(), part.state(), part.status().taskStates(), Objects.toString(deployment, "")));
+            table.add(name, part.type(), part.state(), part.status().taskStates(), Objects.toString(deployment, ""));
         }
-        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        List<String> lines = new ArrayList<>(table.lines());
         if (!notes.isEmpty()) {
             lines.add("");
             lines.addAll(notes);

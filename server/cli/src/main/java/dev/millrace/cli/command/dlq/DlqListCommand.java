@@ -12,11 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
-import org.jspecify.annotations.Nullable;
 
 /** Lists dead letters. */
 public final class DlqListCommand extends RestCommand {
@@ -41,19 +38,12 @@ public final class DlqListCommand extends RestCommand {
         DeadLetter.Listing listing = RestClient.as(client.get(path), DeadLetter.Listing.class);
         List<String> lines = new ArrayList<>();
         if (!listing.letters().isEmpty()) {
-            TextTable table = new TextTable(List.of("id", "state", "timestamp", "stage", "origin", "error"));
+            TextTable table = new TextTable("id", "state", "timestamp", "stage", "origin", "error");
             for (DeadLetter letter : listing.letters()) {
-                table.add(Stream.<@Nullable Object>of(
-                                letter.id(),
-                                letter.state(),
-                                Instant.ofEpochMilli(letter.timestamp()),
-                                letter.stage(),
-                                letter.origin(),
-                                letter.error())
-                        .map(cell -> Objects.toString(cell, "-"))
-                        .toList());
+                Instant time = Instant.ofEpochMilli(letter.timestamp());
+                table.add(letter.id(), letter.state(), time, letter.stage(), letter.origin(), letter.error());
             }
-            table.render().lines().forEach(lines::add);
+            lines.addAll(table.lines());
         }
         lines.add(listing.topic() + ": "
                 + listing.counts().entrySet().stream()

@@ -27,11 +27,11 @@ final class RightsText {
 
     static Result of(Rights rights, @Nullable HttpRole role, KafkaPrincipal user) {
         String name = ShellText.word(Principals.name(user.toString()));
-        var table = new TextTable(List.of("resource", "operations", "needed by"));
+        var table = new TextTable("resource", "operations", "needed by");
         Map<String, StringBuilder> resources = new LinkedHashMap<>();
         for (Rights.Right right : rights.all()) {
             String operations = right.operations().stream().map(Right::word).collect(Collectors.joining(","));
-            table.add(List.of(AclText.resource(right.resource()), operations, String.join(", ", right.parts())));
+            table.add(AclText.resource(right.resource()), operations, String.join(", ", right.parts()));
             String prefix = right.resource().patternType() == PatternType.PREFIXED ? " --prefix" : "";
             String resource = right.resource().name();
             resources
@@ -45,10 +45,10 @@ final class RightsText {
         resources.forEach(
                 (options, named) -> commands.add("millrace acls grant " + name + " --operation " + options + named));
         if (role != null) {
-            table.add(List.of("schema registry", "role " + role, "Avro"));
+            table.add("schema registry", "role " + role, "Avro");
             commands.add("millrace users role " + name + " " + role);
         }
-        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        List<String> lines = new ArrayList<>(table.lines());
         lines.add("");
         lines.addAll(commands);
         return new Result(

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.commons.cli.Options;
 
 /** {@code millrace plugin list}: lists the plugins on this machine, by folder. */
@@ -44,13 +43,13 @@ public final class PluginListCommand extends ResultCommand {
         }
         Map<String, TextTable> tables = new LinkedHashMap<>();
         for (ListedPlugin plugin : listed) {
-            tables.computeIfAbsent(title(plugin), title -> new TextTable(List.of("KIND", "VERSION", "CLASS")))
-                    .add(List.of(plugin.kind(), Objects.requireNonNullElse(plugin.version(), "-"), plugin.className()));
+            tables.computeIfAbsent(title(plugin), title -> new TextTable("KIND", "VERSION", "CLASS"))
+                    .add(plugin.kind(), plugin.version(), plugin.className());
         }
         List<String> lines = new ArrayList<>();
         tables.forEach((title, table) -> {
             lines.addAll(lines.isEmpty() ? List.of(title) : List.of("", title));
-            table.render().lines().forEach(lines::add);
+            lines.addAll(table.lines());
         });
         return new Result(Map.of("plugins", listed), lines);
     }

@@ -28,11 +28,8 @@ public final class SchemasListCommand extends SchemasCommand {
                 .flatMap(subject -> subjects.latest(subject).stream())
                 .map(latest -> new Row(latest.subject(), latest.version(), latest.id(), latest.type()))
                 .toList();
-        var table = new TextTable(List.of("subject", "version", "id", "type"));
-        rows.forEach(row ->
-                table.add(List.of(row.subject(), String.valueOf(row.version()), String.valueOf(row.id()), row.type())));
-        return new Result(
-                rows,
-                rows.isEmpty() ? List.of("no subjects") : table.render().lines().toList());
+        var table = new TextTable("subject", "version", "id", "type");
+        rows.forEach(row -> table.add(row.subject(), row.version(), row.id(), row.type()));
+        return new Result(rows, rows.isEmpty() ? List.of("no subjects") : table.lines());
     }
 }

@@ -31,13 +31,13 @@ public final class SchemasShowCommand extends SchemasCommand {
         if (!invocation.has("fields") || shown.fields().isEmpty()) {
             return new Result(shown, shown.schema().replace("\t", "  ").lines().toList());
         }
-        var table = new TextTable(List.of("field", "type", "default", "doc"));
+        var table = new TextTable("field", "type", "default", "doc");
         shown.fields()
-                .forEach(field -> table.add(List.of(
+                .forEach(field -> table.add(
                         field.path(),
                         (field.optional() ? "optional " : "") + field.type(),
                         Objects.toString(field.defaultValue(), ""),
-                        Objects.toString(field.doc(), ""))));
-        return new Result(shown, table.render().lines().toList());
+                        Objects.toString(field.doc(), "")));
+        return new Result(shown, table.lines());
     }
 }

@@ -25,7 +25,7 @@ public final class SchemasVersionsCommand extends SchemasCommand {
     Result run(Invocation invocation, Subjects subjects) throws UsageException {
         String subject = invocation.requiredArgument("SUBJECT");
         List<Row> rows = new ArrayList<>();
-        var table = new TextTable(List.of("version", "id", "type", "changes"));
+        var table = new TextTable("version", "id", "type", "changes");
         SchemaVersion before = null;
         for (int number : subjects.versions(subject)) {
             SchemaVersion version = subjects.version(subject, number);
@@ -37,15 +37,15 @@ public final class SchemasVersionsCommand extends SchemasCommand {
                             ? List.of()
                             : SchemaDifference.of(before, version).fields());
             rows.add(row);
-            table.add(List.of(
-                    String.valueOf(number),
-                    String.valueOf(row.id()),
+            table.add(
+                    number,
+                    row.id(),
                     row.type(),
                     row.changes().stream()
                             .map(change -> SchemasDiffCommand.mark(change) + change.path())
-                            .collect(Collectors.joining(" "))));
+                            .collect(Collectors.joining(" ")));
             before = version;
         }
-        return new Result(rows, table.render().lines().toList());
+        return new Result(rows, table.lines());
     }
 }

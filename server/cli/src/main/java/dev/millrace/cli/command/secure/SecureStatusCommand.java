@@ -20,10 +20,10 @@ public final class SecureStatusCommand extends SecureCommand {
     Result run(Invocation invocation, SecureFolder folder) throws IOException {
         var certificates = new Certificates(folder);
         List<Certificates.Entry> entries = certificates.list();
-        var table = new TextTable(List.of("file", "expires", "hosts"));
-        entries.forEach(entry -> table.add(
-                List.of(entry.file(), entry.expires().replaceFirst("T.*", ""), String.join(",", entry.hosts()))));
-        List<String> lines = new ArrayList<>(table.render().lines().toList());
+        var table = new TextTable("file", "expires", "hosts");
+        entries.forEach(entry ->
+                table.add(entry.file(), entry.expires().replaceFirst("T.*", ""), String.join(",", entry.hosts())));
+        List<String> lines = new ArrayList<>(table.lines());
         certificates
                 .nextStep()
                 .ifPresent(step ->

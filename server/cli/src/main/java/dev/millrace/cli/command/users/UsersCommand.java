@@ -10,7 +10,6 @@ import dev.millrace.cli.users.ClusterAccounts;
 import dev.millrace.cli.users.Principals;
 import dev.millrace.connect.access.HttpRole;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +33,13 @@ public final class UsersCommand extends AccountsCommand {
         List<User> users = accounts.present().names().stream()
                 .map(name -> summary(accounts.present(), name))
                 .toList();
-        var table = new TextTable(List.of("user", "role", "password", "ACLs"));
-        users.forEach(user -> table.add(List.of(
+        var table = new TextTable("user", "role", "password", "ACLs");
+        users.forEach(user -> table.add(
                 user.name(),
-                Objects.requireNonNullElse(user.role(), "-"),
+                user.role(),
                 user.mechanisms().isEmpty() ? "-" : String.join(",", user.mechanisms()),
-                Integer.toString(user.acls()))));
-        return new Result(
-                users,
-                users.isEmpty() ? List.of("no users") : table.render().lines().toList());
+                user.acls()));
+        return new Result(users, users.isEmpty() ? List.of("no users") : table.lines());
     }
 
     private static User summary(Accounts accounts, String name) {
