@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.millrace.connect.worker.ConnectWorker;
+import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.WorkerConfig;
+import dev.millrace.rows.contract.problem.Code;
 import jakarta.ws.rs.Path;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import org.jboss.resteasy.core.SynchronousDispatcher;
 import org.jboss.resteasy.mock.MockDispatcherFactory;
 import org.jboss.resteasy.mock.MockHttpRequest;
 import org.jboss.resteasy.mock.MockHttpResponse;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,5 +58,15 @@ class JsonErrorMapperTest {
         JsonNode error = new ObjectMapper().readTree(response.getContentAsString());
         assertThat(error.get("error_code").intValue()).isEqualTo(400);
         assertThat(error.get("message").textValue()).startsWith("The body is no JSON of the expected form: ");
+    }
+
+    @Test
+    void an_error_has_its_code_in_a_header() {
+        var refused = RequestRefusedException.badRequest("timed out").as(Code.ACCESS_DENIED);
+        var late = new IllegalStateException("any words", new TimeoutException());
+
+        assertThat(ErrorMapper.answer(refused).getHeaderString("Millrace-Problem"))
+                .isEqualTo("ACCESS_DENIED");
+        assertThat(ErrorMapper.answer(late).getHeaderString("Millrace-Problem")).isEqualTo("STALLED");
     }
 }

@@ -77,6 +77,12 @@ class MessagesIT {
     }
 
     @Test
+    void a_failed_copy_prints_its_problem_as_json() throws IOException {
+        assertThat(failing("copy shop.db unused --tables odrers --output json"))
+                .contains("\"failed\":true", "\"code\":\"MISSING_TABLE\"");
+    }
+
+    @Test
     void a_remedy_works_as_it_is_written() throws IOException {
         Files.write(
                 folder.resolve("mixed.csv"), new byte[] {'a', '\n', (byte) 0xc3, (byte) 0xa4, '\n', (byte) 0x81, '\n'});

@@ -59,6 +59,11 @@ class EvaluatorsTest {
     }
 
     @Test
+    void a_failure_with_its_own_remedy_gets_no_second_one() {
+        assertThatThrownBy(() -> value(DIVIDES, 0L)).hasMessageEndingWith("division by zero: divide by nullif(x, 0)");
+    }
+
+    @Test
     void a_huge_result_is_a_bad_row() {
         assertBad(call("repeat", "ab", N), 2_000_000_000L, "adds more than");
         assertBad(call("lpad", "ab", N), 2_000_000_000L, "adds more than");
