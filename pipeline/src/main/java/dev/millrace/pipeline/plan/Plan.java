@@ -3,6 +3,7 @@ package dev.millrace.pipeline.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.pipeline.code.Artifact;
 import dev.millrace.pipeline.declaration.Declaration;
@@ -11,9 +12,9 @@ import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.Part;
 import dev.millrace.pipeline.job.JobConfig;
-import dev.millrace.pipeline.plan.shortform.Claims;
+import dev.millrace.pipeline.plan.shortform.ShortForm;
+import dev.millrace.rows.contract.end.Topics;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,15 +111,12 @@ public record Plan(
 
     /** Returns the request that deploys this plan. */
     public ApplyRequest request(@Nullable String deployment, boolean withTopics, Set<ApplyRequest.Flag> flags) {
-        Map<String, List<String>> claims = claims();
+
         return new ApplyRequest(
                 deployment,
                 connectors().stream()
                         .map(connector -> new ApplyRequest.Wanted(
-                                connector.name(),
-                                connector.config(),
-                                connector.initialState(),
-                                claims.getOrDefault(connector.name(), List.of())))
+                                connector.name(), connector.config(), connector.initialState(), claims(connector)))
                         .toList(),
                 withTopics ? topics() : List.of(),
                 flags);
@@ -127,23 +125,29 @@ public record Plan(
     private List<ApplyRequest.Topic> topics() {
         List<ApplyRequest.Topic> topics = new ArrayList<>(Pipeline.Topic.named(declaration.topics()));
         Pipeline pipeline = declaration.pipeline();
-        if (pipeline != null) {
-            Claims.dividedPrefixes(pipeline, ends)
-                    .forEach(prefix -> topics.add(new ApplyRequest.Topic(
-                            prefix, pipeline.parallelism().count(), null, Map.of())));
-        }
+        int count = pipeline == null ? 1 : pipeline.parallelism().count();
+        // Sources create the topics under these prefixes, with the partitions of the key parallelism.
+        connectors.stream()
+                .filter(source -> count > 1
+                        && Integer.toString(count).equals(source.config().get(ShortForm.PARTITIONS)))
+                .flatMap(source -> claims(source).stream())
+                .filter(ClaimRules::isPrefix)
+                .sorted()
+                .forEach(prefix -> topics.add(new ApplyRequest.Topic(prefix, count, null, Map.of())));
         return topics;
     }
 
-    /** Returns the topics that no other pipeline may write, by the name of their writer. */
-    private Map<String, List<String>> claims() {
-        Pipeline pipeline = declaration.pipeline();
-        Map<String, List<String>> claims =
-                new HashMap<>(pipeline == null ? Map.of() : Claims.ofSources(pipeline, ends));
-        jobs.values()
-                .forEach(job -> claims.put(
-                        job.config().connector(),
-                        List.copyOf(job.inspection().topics().outputs())));
-        return claims;
+    /** Returns the topics of a part that no other pipeline may write. Entries of {@code connectors:} claim none: they may share topics. */
+    private List<String> claims(DeclaredConnector part) {
+        String origin = Part.originOf(part);
+        if (origin != null && origin.startsWith("sources.")) {
+            return ShortForm.topicsOf(part.config(), ends).stream()
+                    .map(Topics::toString)
+                    .toList();
+        }
+        return jobs.values().stream()
+                .filter(job -> job.config().connector().equals(part.name()))
+                .flatMap(job -> job.inspection().topics().outputs().stream())
+                .toList();
     }
 }

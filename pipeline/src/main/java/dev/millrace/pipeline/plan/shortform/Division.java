@@ -67,10 +67,8 @@ final class Division {
 
     void divideSource(SourceDraft draft) {
         Optional<Object> order = reasonForOrder(draft.possibleTopics());
-        if (count > 1
-                && order.isEmpty()
-                && !draft.get(TopicKindRules.PARTITIONS).isEmpty()) {
-            draft.set(TopicKindRules.PARTITIONS, Integer.toString(count));
+        if (count > 1 && order.isEmpty() && !draft.get(ShortForm.PARTITIONS).isEmpty()) {
+            draft.set(ShortForm.PARTITIONS, Integer.toString(count));
         }
         divide(draft, () -> order.or(() -> needsOneReader(draft))
                 .or(() -> draft.end().divide(draft)));

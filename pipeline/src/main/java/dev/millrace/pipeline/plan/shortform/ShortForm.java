@@ -1,6 +1,7 @@
 package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.plugin.Ends;
+import dev.millrace.connect.task.TopicCreationRules;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Format;
@@ -31,6 +32,9 @@ import org.apache.kafka.common.internals.Topic;
 
 /** Expands the sources and sinks of one pipeline into its other keys. */
 public final class ShortForm {
+
+    /** The setting with the partitions of the topics that a source creates. */
+    public static final String PARTITIONS = TopicCreationRules.PREFIX + "default.partitions";
 
     private final Pipeline pipeline;
     private final Ends ends;
@@ -191,6 +195,7 @@ public final class ShortForm {
             }
         }
         mirrors.addSource(source);
+
         jobOutputs.addSource(source);
         division.noteSource(source);
         sources.add(source);

@@ -31,8 +31,6 @@ final class TopicKindRules {
 
     private static final String CREATION = TopicCreationRules.PREFIX + "default.";
 
-    static final String PARTITIONS = CREATION + "partitions";
-
     /** A sink needs each version of a mirror's rows to write whole transactions. It may lag by this hour. */
     private static final String MIRROR_COMPACTION_LAG_MS = "3600000";
 
@@ -168,7 +166,7 @@ final class TopicKindRules {
         if (source.possibleTopics().stream().allMatch(Topics::isOne)) {
             return;
         }
-        source.set(PARTITIONS, "-1");
+        source.set(ShortForm.PARTITIONS, "-1");
         source.set(CREATION + "replication.factor", "-1");
         if (Mirror.isEnabled(source.config())) {
             source.set(CREATION + TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, MIRROR_COMPACTION_LAG_MS);

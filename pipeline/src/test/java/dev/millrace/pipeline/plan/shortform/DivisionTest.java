@@ -2,11 +2,18 @@ package dev.millrace.pipeline.plan.shortform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.millrace.connect.deploy.ApplyRequest;
+import dev.millrace.connect.deploy.ClaimRules;
 import dev.millrace.pipeline.Bundled;
+import dev.millrace.pipeline.declaration.Declaration;
 import dev.millrace.pipeline.declaration.Pipeline;
+import dev.millrace.pipeline.plan.Plan;
+import dev.millrace.pipeline.plan.Planner;
+import dev.millrace.pipeline.sql.Descriptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +74,11 @@ class DivisionTest {
                 .containsEntry("tasks.max", "4")
                 .containsEntry("table.shared", "true")
                 .containsEntry("topic.creation.default.partitions", "4");
-        assertThat(Claims.dividedPrefixes(pipeline, Bundled.ENDS)).containsExactly("shop.*");
+        Plan plan = Planner.plan(Declaration.of(pipeline), Bundled.ENDS, job -> false, Descriptions.NONE);
+        assertThat(plan.request(null, true, Set.of()).topics())
+                .extracting(ApplyRequest.Topic::name)
+                .filteredOn(ClaimRules::isPrefix)
+                .containsExactly("shop.*");
     }
 
     @Test
