@@ -54,7 +54,7 @@ public final class Reload implements Operation {
                 .filter(source -> SourceReset.obstacle(worker, source.config()) == null)
                 .toList();
         List<SourceTables> sources = (able.isEmpty() ? all : able)
-                .stream().map(source -> new SourceTables(worker, source)).toList();
+                .stream().map(source -> SourceTables.of(worker, source)).toList();
         List<String> begun = suspension.connectors();
         if (begun.isEmpty()) {
             requireKnown(request, sources);

@@ -48,14 +48,31 @@ final class SourceTables {
      *
      * @throws PipelineException when it can't be read again
      */
-    SourceTables(ConnectWorker worker, DeployedPart source) {
-        requireInput(worker, source);
+    static SourceTables of(ConnectWorker worker, DeployedPart source) {
+        Map<String, String> config = source.config();
+        String obstacle = SourceReset.obstacle(worker, config);
+        if (obstacle != null) {
+            throw new PipelineException(source.connector() + " can't be reloaded, since " + obstacle);
+        }
+        return new SourceTables(
+                source,
+                worker.worker().plugins().source(config),
+                worker.offsets(source.connector()).offsets(),
+                worker.tableCheck().describe(config),
+                keepsTopics(worker.worker(), config));
+    }
+
+    SourceTables(
+            DeployedPart source,
+            SourceEnd end,
+            List<ConnectorOffsets.Entry> offsets,
+            List<Table> described,
+            boolean keepsTopics) {
         this.source = source;
-        this.end = worker.worker().plugins().source(source.config());
-        Set<Trait> traits = end.traits(source.config());
-        this.offsets = worker.offsets(source.connector()).offsets();
+        this.end = end;
+        this.offsets = offsets;
         this.topics = new TreeSet<>(source.wiring().outputs());
-        List<Table> described = worker.tableCheck().describe(source.config());
+        Set<Trait> traits = end.traits(source.config());
         described.stream()
                 .filter(table -> table.record().keySchema() == null)
                 .forEach(table -> keyless.add(table.topic()));
@@ -76,7 +93,7 @@ final class SourceTables {
                 ofTables.put(table.name(), table.topic());
             }
         }
-        if (topics.containsAll(present) || keepsTopics(worker.worker(), source.config())) {
+        if (topics.containsAll(present) || keepsTopics) {
             topics.retainAll(present);
             topics.addAll(present);
             return;
@@ -105,13 +122,6 @@ final class SourceTables {
                         source.connector() + " renames its topics and does not find " + lost
                                 + ", whose rows would be lost: restore it, or give them up with millrace stop and offsets reset");
             }
-        }
-    }
-
-    private static void requireInput(ConnectWorker worker, DeployedPart source) {
-        String obstacle = SourceReset.obstacle(worker, source.config());
-        if (obstacle != null) {
-            throw new PipelineException(source.connector() + " can't be reloaded, since " + obstacle);
         }
     }
 
@@ -164,18 +174,29 @@ final class SourceTables {
 
     /** Selects the source partitions of some topics of a source that is no mirror. */
     Predicate<Map<String, ? extends @Nullable Object>> offsetsOf(Set<String> selected) {
-        if (ofTables.isEmpty() && selected.equals(topics)) {
-            return partition -> !MirrorOffsets.isOwn(partition); // The tables keep their topics.
+        if (selected.equals(topics)) {
+            // The tables keep their topics, and a missing table keeps its offset.
+            return partition -> !MirrorOffsets.isOwn(partition)
+                    && (ofTables.isEmpty() || !hasOrigin(partition) || topics.contains(topicOf(partition)));
         }
-        if (ofTables.isEmpty()
-                && offsets.stream()
-                        .map(ConnectorOffsets.Entry::partition)
-                        .anyMatch(partition ->
-                                partition == null || !source.wiring().outputs().contains(topicOf(partition)))) {
+        var partitions = offsets.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.partition()))
+                .filter(partition -> ofTables.isEmpty() || !MirrorOffsets.isOwn(partition))
+                .toList();
+        boolean tellTopics = ofTables.isEmpty()
+                ? partitions.stream()
+                        .map(this::topicOf)
+                        .allMatch(source.wiring().outputs()::contains)
+                : partitions.isEmpty() || partitions.stream().anyMatch(this::hasOrigin);
+        if (!tellTopics) {
             throw new PipelineException(
                     "the offsets of " + source.connector() + " don't tell their topics: reload it without --table");
         }
         return partition -> selected.contains(topicOf(partition));
+    }
+
+    private boolean hasOrigin(Map<String, ? extends @Nullable Object> partition) {
+        return end.originOf(source.config(), partition).isPresent();
     }
 
     /** Returns an empty text if the topic is not known. The offsets of other products name a table with its catalog, or without its schema. */
