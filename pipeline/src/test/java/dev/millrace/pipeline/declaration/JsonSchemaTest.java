@@ -49,7 +49,11 @@ class JsonSchemaTest {
                 ? tree
                 : tree.at("/definitions/" + keys.name().toLowerCase(Locale.ROOT));
 
-        assertThat(map.get("additionalProperties").asBoolean(true)).isFalse();
+        if (keys == PipelineKeys.SOURCE || keys == PipelineKeys.SINK) {
+            assertThat(map.at("/then/propertyNames/enum")).map(JsonNode::asText).isEqualTo(keys.names());
+        } else {
+            assertThat(map.get("additionalProperties").asBoolean(true)).isFalse();
+        }
         assertThat(map.get("properties").fieldNames()).toIterable().containsExactlyElementsOf(keys.names());
         assertThat(map.get("properties")).allSatisfy(property -> {
             JsonNode described =
@@ -83,6 +87,8 @@ class JsonSchemaTest {
             strings = {
                 "{sources: {a: {path: [a.csv, b.csv], key: [id, 2024], follow: '${live}', select: {one: 1}}}}",
                 "{sinks: {a: {url: 'jdbc:sqlite:a.db', from: a, config: {batch.size: 5}}}, errors: {tolerance: all}}",
+                "{sources: {a: {path: a.xlsx, range: B7}, b: {type: http, url: 'https://a', headers: {A: b}}}}",
+                "{sinks: {a: {type: iceberg, path: lake, partition: [day]}, b: {url: 'ftp://a', passive: true}}}",
                 "{topics: {a: , b: {partitions: '${count}'}}, jobs: {a: {source: A.java, instances: 2}}, format: json}"
             })
     void accepts(String yaml) {
@@ -93,6 +99,7 @@ class JsonSchemaTest {
     @ValueSource(
             strings = {
                 "{sorces: {}}",
+                "{sources: {a: {path: [a.csv.gz], range: B7}}}",
                 "{sources: [a.csv]}",
                 "{sources: {a: {key: id}}}",
                 "{sources: {a: {path: a.csv, follow: maybe}}}",
