@@ -18,6 +18,7 @@ import dev.millrace.connect.worker.definition.SettingAnswers;
 import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
 import dev.millrace.connect.worker.job.JobValidation;
+import dev.millrace.rows.contract.PluginVersion;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.RefusedConfig;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -248,11 +250,17 @@ final class ConfigValidator {
                 judged instanceof RefusedConfig refused ? refused.problem().hide(secrets::hide) : null);
     }
 
-    /** Kafka's and Millrace's transformations read only the settings that they define. Others, such as Debezium's, read more. */
-    private static boolean declaresAll(@Nullable ConfigValue type) {
-        String className = type == null ? "" : String.valueOf(type.value());
-        return className.startsWith("org.apache.kafka.connect.transforms.")
-                || className.startsWith("dev.millrace.connector.");
+    /** The transformations of Kafka and of the contract read only the settings that they define. Others, such as Debezium's, read more. */
+    private boolean declaresAll(@Nullable ConfigValue type) {
+        if (type == null || !type.errorMessages().isEmpty()) {
+            return false;
+        }
+        String name = String.valueOf(type.value());
+        return name.startsWith("org.apache.kafka.connect.transforms.")
+                || Stream.of(PluginType.TRANSFORMATION, PluginType.PREDICATE)
+                        .map(kind -> plugins.find(kind, name))
+                        .anyMatch(
+                                plugin -> plugin != null && plugin.newInstance(Object.class) instanceof PluginVersion);
     }
 
     /** Merges the results for a setting that both the plugin and the runtime define. Errors of either count. */

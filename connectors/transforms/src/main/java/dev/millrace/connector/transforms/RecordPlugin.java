@@ -8,10 +8,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.connect.components.Versioned;
 
 /** The common part of the transformations and the predicate. */
-abstract class RecordPlugin implements Versioned {
+abstract class RecordPlugin implements PluginVersion {
 
     static final String SQL_RULES = "sql.rules";
 
