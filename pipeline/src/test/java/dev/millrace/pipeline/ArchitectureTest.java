@@ -54,7 +54,7 @@ class ArchitectureTest {
 
     @ArchTest
     static void only_plugins_know_connectors(JavaClasses unused) throws IOException {
-        assertThat(ConnectorNames.in(Path.of("")))
+        assertThat(ConnectorNames.in(Path.of(".."), "pipeline", "connect-runtime"))
                 .as("ask the connector's end for a trait instead")
                 .isSubsetOf(
                         // Examples in messages.
@@ -65,6 +65,28 @@ class ArchitectureTest {
                         // A note on the slot that Debezium leaves behind.
                         "PurgeReport postgres",
                         // Queries have the types of PostgreSQL.
-                        "SqlTypes postgres");
+                        "SqlTypes postgres",
+                        // Keys of show: and of tests, and other names that a connector has too.
+                        "Pipeline connection.url",
+                        "Pipeline connection.user",
+                        "Pipeline connection.password",
+                        "JobCase key.schema",
+                        "JobCase value.schema",
+                        "TestDescriptions value.schema",
+                        "TransformCases key.schema",
+                        "TransformCases value.schema",
+                        "RecordJson key.schema",
+                        "RecordJson value.schema",
+                        "SourceLetters replace.null.with.default",
+                        // The habits of other makers' plugins and drivers.
+                        "UsualSettings topic.prefix",
+                        "UsualSettings connection.user",
+                        "UsualSettings poll.interval.ms",
+                        "UsualSettings kafka.topic",
+                        "ForeignSource kafka.topic",
+                        "ForeignSource input.path",
+                        "SecretPatterns jdbc:oracle",
+                        "WarningCapture mariadb",
+                        "WarningCapture jdbc.");
     }
 }

@@ -12,7 +12,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.millrace.testing.ConnectorNames;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 @AnalyzeClasses(packages = "dev.millrace.cli", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -103,11 +102,16 @@ class ArchitectureTest {
     static void only_plugins_know_connectors(JavaClasses unused) throws IOException {
         String helpAndSamples =
                 "(CopyCommand|DataOptions|PreviewCommand) (csv|jsonl|parquet|elasticsearch|s3:)|(Example|WarmUpPipeline) csv";
-        String silencedLoggers = "(RunCheck|RunDescriptions) mariadb";
-        for (String module : List.of("cli", "console", "manual", "operations", "process")) {
-            assertThat(ConnectorNames.in(Path.of("..", module)))
-                    .as("ask the connector's end for a trait instead")
-                    .allMatch(name -> name.matches(helpAndSamples) || name.matches(silencedLoggers));
-        }
+        String downloadsAndSearch = "(csv|download|shared)\\.js (csv|jsonl|jsonlines)|search\\.js postgres";
+        String ofConverters = "Codecs replace.null.with.default|Subjects max.retries";
+        assertThat(ConnectorNames.in(
+                        Path.of("../.."),
+                        "server/cli",
+                        "server/console",
+                        "server/manual",
+                        "server/operations",
+                        "server/process"))
+                .as("ask the connector's end for a trait instead")
+                .allMatch(name -> name.matches(String.join("|", helpAndSamples, downloadsAndSearch, ofConverters)));
     }
 }
