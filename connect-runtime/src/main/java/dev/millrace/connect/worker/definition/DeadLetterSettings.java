@@ -124,7 +124,7 @@ public record DeadLetterSettings(
                 .strip();
     }
 
-    /** Returns the topics for which a source returns malformed input as ordinary records. {@code SourceEnd} defines these settings. */
+    /** Returns the topics for which a source returns malformed input as ordinary records. {@code SettingRole} defines these settings. */
     public static Set<String> topicsOfMalformedInput(Map<String, String> config) {
         return config.entrySet().stream()
                 .filter(setting -> MALFORMED_TOPIC.matcher(setting.getKey()).matches())
