@@ -49,7 +49,10 @@ public record Graph(String name, List<Part> parts, Pipeline.Errors errors, Ends 
 
     /** Returns the words of the file for a connector's messages. */
     public ShortFormWords words(String connector) {
-        return new ShortFormWords(connector, part(connector).map(Part::origin).orElse(null), ends, Map.of());
+        Optional<Part> part = part(connector);
+        Map<String, String> keys =
+                ends.of(part.map(Part::config).orElse(Map.of())).keys();
+        return new ShortFormWords(connector, part.map(Part::origin).orElse(null), keys, Map.of());
     }
 
     /** Returns a connector's problem as the user is to read it. */

@@ -5,8 +5,6 @@ import dev.millrace.connect.task.RecordPosition;
 import dev.millrace.connect.worker.answer.Messages;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
-import dev.millrace.rows.contract.end.SinkEnd;
-import dev.millrace.rows.contract.end.SourceEnd;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
@@ -23,22 +21,27 @@ import org.jspecify.annotations.Nullable;
  * Words a connector's problems for the author of a source or sink, who has typed keys instead of its settings.
  *
  * @param origin the part's key, such as {@code sinks.report}; null for another connector, whose problems stay as they are
- * @param ends they declare the keys that stand for settings
+ * @param keys those of the part's end, by the settings that they stand for
  * @param rows the names of rows, by the text of their {@link RecordPosition}
  */
-public record ShortFormWords(String connector, @Nullable String origin, Ends ends, Map<String, String> rows) {
-    public static final ShortFormWords UNCHANGED = new ShortFormWords("", null, Ends.NONE, Map.of());
+public record ShortFormWords(
+        String connector, @Nullable String origin, Map<String, String> keys, Map<String, String> rows) {
+    public static final ShortFormWords UNCHANGED = new ShortFormWords("", null, Map.of(), Map.of());
 
     private static final String TOLERANCE = "errors: {tolerance: all}";
     private static final Map<String, String> OF_TRANSFORMS =
             Map.of("ExpressionFilter", "where", "ExpressionMapping", "select");
 
     public static ShortFormWords of(DeclaredConnector declared, Ends ends) {
-        return new ShortFormWords(declared.name(), Part.originOf(declared), ends, Map.of());
+        return new ShortFormWords(
+                declared.name(),
+                Part.originOf(declared),
+                ends.of(declared.config()).keys(),
+                Map.of());
     }
 
     public ShortFormWords withRows(Map<String, String> names) {
-        return new ShortFormWords(connector, origin, ends, names);
+        return new ShortFormWords(connector, origin, keys, names);
     }
 
     /** Returns other words for the part, such as {@code task report-0}, as a term. */
@@ -82,7 +85,7 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
 
     private Object word(Term term) {
         return switch (term.kind()) {
-            case SETTING -> key(keys().get(term.name()), term);
+            case SETTING -> key(keyOf(term), term);
             case TRANSFORM -> key(OF_TRANSFORMS.get(term.name()), term);
             case ROW -> row(term);
             case TOLERANCE -> term.as(TOLERANCE);
@@ -120,7 +123,7 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
 
     /** A name without a dot, such as {@code query}, reads well as it is. */
     private boolean isInConfig(Term term) {
-        return term.kind() == Term.Kind.SETTING && term.name().contains(".") && !keys().containsKey(term.name());
+        return term.kind() == Term.Kind.SETTING && term.name().contains(".") && keyOf(term) == null;
     }
 
     /** A part has one config, so two settings that are to be set together share its braces. */
@@ -139,10 +142,8 @@ public record ShortFormWords(String connector, @Nullable String origin, Ends end
         return new Term(Term.Kind.KEY, text, origin + ".config." + setting.name(), value == null ? "..." : value, null);
     }
 
-    private Map<String, String> keys() {
-        Map<String, String> keys = new HashMap<>(Map.of(ConnectorDefinition.TOPICS_REGEX, "from"));
-        (isSource() ? ends.all(SourceEnd.class) : ends.all(SinkEnd.class)).forEach(end -> keys.putAll(end.keys()));
-        return keys;
+    private @Nullable String keyOf(Term setting) {
+        return setting.name().equals(ConnectorDefinition.TOPICS_REGEX) ? "from" : keys.get(setting.name());
     }
 
     private boolean isSource() {

@@ -36,7 +36,7 @@ import org.apache.kafka.common.KafkaException;
 /** The tables of a pipeline that no query writes: those of sources, of jobs in Java, and of other programs. Asks each source once. */
 final class InputTables {
     private final Pipeline pipeline;
-    private final Ends ends;
+
     private final Descriptions descriptions;
     private final List<QuerySource> sources;
     private final Collection<PlannedJob> javaJobs;
@@ -45,7 +45,7 @@ final class InputTables {
     InputTables(Pipeline pipeline, Ends ends, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
         this.pipeline = pipeline;
         this.descriptions = descriptions;
-        this.ends = ends;
+
         this.sources = ShortForm.sourcesOf(pipeline, ends);
         this.javaJobs = javaJobs;
     }
@@ -88,7 +88,11 @@ final class InputTables {
                 return topics.isEmpty() ? ofHeaders(source) : topics;
             } catch (KafkaException e) {
                 String origin = place.path().get(0).equals("sources") ? place.toString() : null;
-                var words = new ShortFormWords(source.config().getOrDefault("name", ""), origin, ends, Map.of());
+                var words = new ShortFormWords(
+                        source.config().getOrDefault("name", ""),
+                        origin,
+                        source.end().keys(),
+                        Map.of());
                 throw place.error("a query needs its columns, which can't be read: ", words.apply(Problem.from(e)));
             }
         });

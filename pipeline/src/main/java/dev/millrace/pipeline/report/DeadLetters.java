@@ -4,6 +4,7 @@ import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.pipeline.graph.Graph;
 import dev.millrace.pipeline.graph.ShortFormWords;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,10 +36,11 @@ public record DeadLetters(BoundedReader reader) {
     private Count count(Graph graph, String topic) {
         var records = new AtomicLong();
         Map<String, Long> reasons = new TreeMap<>();
+        Map<String, ShortFormWords> wordings = new HashMap<>();
         reader.forEach(topic, letter -> {
             records.incrementAndGet();
             String connector = ErrorHeaders.text(letter.headers(), ErrorHeaders.CONNECTOR);
-            ShortFormWords words = graph.words(connector == null ? "" : connector);
+            ShortFormWords words = wordings.computeIfAbsent(connector == null ? "" : connector, graph::words);
             Stream.of(letter.headers().toArray())
                     .map(Header::key)
                     .filter(REASON.asMatchPredicate())

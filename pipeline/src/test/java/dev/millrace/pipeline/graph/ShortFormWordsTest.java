@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.plan.TargetState;
-import dev.millrace.pipeline.Bundled;
+import dev.millrace.connector.jdbc.end.JdbcSinkEnd;
+import dev.millrace.connector.jdbc.end.JdbcSourceEnd;
 import dev.millrace.pipeline.declaration.DeclaredConnector;
+import dev.millrace.rows.contract.end.ConnectorEnd;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
@@ -19,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ShortFormWordsTest {
     private static ShortFormWords words(String origin) {
-        return new ShortFormWords("p-a", origin, Bundled.ENDS, Map.of("t-0@7", "row at t.csv:9"));
+        ConnectorEnd end = "sources.a".equals(origin) ? new JdbcSourceEnd() : new JdbcSinkEnd();
+        return new ShortFormWords("p-a", origin, end.keys(), Map.of("t-0@7", "row at t.csv:9"));
     }
 
     private static String worded(String origin, Object... parts) {
@@ -34,6 +37,7 @@ class ShortFormWordsTest {
             sources.a | restore {cursor.column.name} or start again | restore sources.a.cursor or start again
             sinks.a   | set {pk.fields}. | set sinks.a.config: {pk.fields: ...}.
             sinks.a   | set {auto.create=true}, or not | set sinks.a.config: {auto.create: true}, or not
+            sources.a | set {input.path} | set sources.a.config: {input.path: ...}
             sinks.a   | set {of.any.plugin=1} | set sinks.a.config: {of.any.plugin: 1}
             sources.a | ({csv.decimal.char=,} and {csv.thousands.char=.}) | (sources.a.config: {csv.decimal.char: ',', csv.thousands.char: '.'})
             sources.a | ({field.Net price.type=decimal(2)}) | (sources.a.config: {'field.Net price.type': 'decimal(2)'})

@@ -36,7 +36,10 @@ record WordedStatus(Status status, @Nullable StatusDetails details) {
             client.find(RestClient.path("connectors", details.name(), "status", "details", "rows"))
                     .ifPresent(names -> names.forEachEntry((position, row) -> rows.put(position, row.asText())));
         }
-        return new ShortFormWords(details.name(), origin, LocalPlugins.ends(List.of()), rows)
+        Map<String, String> config =
+                new Connectors(client).config(details.name()).orElse(Map.of());
+        var end = LocalPlugins.ends(List.of()).of(config);
+        return new ShortFormWords(details.name(), origin, end.keys(), rows)
                 .messages(details.problems())
                 .of(details);
     }

@@ -3,7 +3,8 @@ package dev.millrace.cli.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.cli.plugin.LocalPlugins;
-import dev.millrace.connect.plugin.Ends;
+import dev.millrace.connector.jdbc.end.JdbcSinkEnd;
+import dev.millrace.connector.jdbc.end.JdbcSourceEnd;
 import dev.millrace.pipeline.graph.ShortFormWords;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -18,10 +19,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ArgumentWordsTest {
 
-    private static final Ends ENDS = new Ends(() -> List.of(ArgumentWordsTest.class.getClassLoader()));
     private static final Term LINE = Term.line("p.yaml", 4);
-    private static final ShortFormWords SOURCE = new ShortFormWords("p-a", "sources.source", ENDS, Map.of());
-    private static final ShortFormWords SINK = new ShortFormWords("p-a", "sinks.target", ENDS, Map.of());
+    private static final ShortFormWords SOURCE =
+            new ShortFormWords("p-a", "sources.source", new JdbcSourceEnd().keys(), Map.of());
+    private static final ShortFormWords SINK =
+            new ShortFormWords("p-a", "sinks.target", new JdbcSinkEnd().keys(), Map.of());
 
     static Stream<Arguments> problems() {
         return Stream.of(

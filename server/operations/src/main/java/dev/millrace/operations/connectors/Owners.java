@@ -67,7 +67,8 @@ public final class Owners {
         var refused = new RefusedRows(worker, connector);
         Map<String, String> names =
                 rows.computeIfAbsent(Map.entry(connector, refused.positions()), key -> refused.names(key.getValue()));
-        return new ShortFormWords(connector, origin, worker.worker().plugins().ends(), names);
+        var end = worker.worker().plugins().ends().of(worker.config(connector));
+        return new ShortFormWords(connector, origin, end.keys(), names);
     }
 
     /** Returns the name of the deployment of each connector that has one. */
