@@ -102,7 +102,7 @@ class ArchitectureTest {
     static void only_plugins_know_connectors(JavaClasses unused) throws IOException {
         String helpAndSamples =
                 "(CopyCommand|DataOptions|PreviewCommand) (csv|jsonl|parquet|elasticsearch|s3:)|(Example|WarmUpPipeline) csv";
-        String downloadsAndSearch = "(csv|download|shared)\\.js (csv|jsonl|jsonlines)|search\\.js postgres";
+        String downloadsAndTitles = "(csv|download|shared)\\.js (csv|jsonl|jsonlines)|search\\.js postgres";
         String ofConverters = "Codecs replace.null.with.default|Subjects max.retries";
         assertThat(ConnectorNames.in(
                         Path.of("../.."),
@@ -112,6 +112,6 @@ class ArchitectureTest {
                         "server/operations",
                         "server/process"))
                 .as("ask the connector's end for a trait instead")
-                .allMatch(name -> name.matches(String.join("|", helpAndSamples, downloadsAndSearch, ofConverters)));
+                .allMatch(name -> name.matches(String.join("|", helpAndSamples, downloadsAndTitles, ofConverters)));
     }
 }
