@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -40,7 +42,10 @@ class SinkWriterTest {
         assertThatThrownBy(() -> task.put(List.of(order(0, 1), order(1, 2))))
                 .isInstanceOf(ConnectException.class)
                 .isNotInstanceOf(RetriableException.class)
-                .hasMessage("the database failed: Not enough rights for object \"PUBLIC.ORDERS\"");
+                .hasMessage("the database failed: Not enough rights for object \"PUBLIC.ORDERS\"")
+                .extracting(Problem::from)
+                .returns(Code.ACCESS_DENIED, Problem::code)
+                .returns("orders", problem -> problem.subject().name());
         assertThat(tolerant.setAside).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package dev.millrace.rows.contract.problem;
 
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -29,11 +30,12 @@ public record Problem(Code code, @Nullable Term subject, boolean warning, Text t
         code = Objects.requireNonNullElse(code, Code.OTHER); // A later release may have more codes.
     }
 
-    /** Returns an error about the first table, column or row of its cause. {@link Text#of} joins the parts. */
+    /** Returns an error about the first table or row of its cause, or else its first column. {@link Text#of} joins the parts. */
     public static Problem of(Code code, @Nullable Object... cause) {
         Text text = Text.of(cause);
         Stream<Term> things = text.terms().stream().filter(term -> SUBJECTS.contains(term.kind()));
-        return new Problem(code, things.findFirst().orElse(null), false, text);
+        Comparator<Term> columnsLast = Comparator.comparing(term -> term.kind() == Term.Kind.COLUMN);
+        return new Problem(code, things.sorted(columnsLast).findFirst().orElse(null), false, text);
     }
 
     /** Returns an exception's message, as the problem that it or a cause carries. Without one, the code is {@link Code#OTHER}. */

@@ -62,6 +62,7 @@ public final class Database implements AutoCloseable {
     private final ReadWriteLock definitions;
     private final @Nullable String limits;
     private final long releaseAfterMs;
+    private final TableTerms terms = new TableTerms();
     private volatile boolean isLoading;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
@@ -112,6 +113,10 @@ public final class Database implements AutoCloseable {
 
     public Catalog catalog() {
         return new Catalog(this, dialect(), dialect().engine());
+    }
+
+    public TableTerms terms() {
+        return terms;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.TableTerms;
 import dev.millrace.connector.jdbc.sink.row.Key;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Target;
@@ -24,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class DeclaredKeys {
 
     private final Set<TableName> warned = new HashSet<>();
+    private final TableTerms terms;
+
+    DeclaredKeys(TableTerms terms) {
+        this.terms = terms;
+    }
 
     /** Drops the changes before each key's last upsert. A delete would cascade, and lose the columns that only the table has. */
     List<SinkRow> mergeUpdates(ValueStatements statements, List<SinkRow> rows) throws SQLException {
@@ -68,7 +74,7 @@ final class DeclaredKeys {
             Code.MISSING_KEY.warn(
                     "A new row has replaced another with the same {} in table {}; if the query's result has both, choose a unique key.",
                     target.identity(),
-                    target.table());
+                    terms.of(target.table()));
         }
     }
 }

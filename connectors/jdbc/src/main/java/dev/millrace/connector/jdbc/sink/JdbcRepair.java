@@ -263,9 +263,9 @@ final class JdbcRepair implements TargetRepair {
         }
     }
 
-    private void refuse(Supplier<String> reason) {
+    private void refuse(Supplier<Object> reason) {
         if (reasons.size() < REASONS_MAX) {
-            reasons.add(reason.get());
+            reasons.add(reason.get().toString());
         }
     }
 

@@ -9,6 +9,7 @@ import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -260,7 +261,7 @@ final class Partitions {
                 Code.INCOMPLETE_TARGET.warn(
                         "The database has lost commits, as in a failover, so topic {} partition {} is written again from"
                                 + " where the database stands; synchronous replication prevents that.",
-                        partition.topic(),
+                        Term.table(partition.topic()),
                         partition.partition());
             }
             if (progress.reload(partition, stored, waiting.offsets(partition))) {
@@ -299,7 +300,7 @@ final class Partitions {
             Code.INCOMPLETE_TARGET.warn(
                     "Topic {} partition {} has lost {} records that waited for a foreign key; unless compaction or a filter"
                             + " has removed them, give the topic a longer retention.",
-                    partition.topic(),
+                    Term.table(partition.topic()),
                     partition.partition(),
                     vanished.size());
             vanished.clear();

@@ -145,7 +145,7 @@ final class Restarts {
             Code.INCOMPLETE_TARGET.warn(
                     "The target has rows from an earlier run, server or topic. {} and any other new topic are written from"
                             + " their beginning, so rows that the source has lost meanwhile may stay: millrace verify finds them, and --repair removes them.",
-                    stale.partition().topic());
+                    Term.table(stale.partition().topic()));
         }
     }
 
@@ -189,7 +189,7 @@ final class Restarts {
             Code.INCOMPLETE_TARGET.warn(
                     "Table {}, and any other without a key whose topic was created again, keeps its rows and gets only the"
                             + " records beyond them, if those before are the same; empty it to have all written again.",
-                    table(stale));
+                    Term.table(stale.partition().topic()).as(table(stale)));
         }
         comparisons.put(stale.partition(), new Comparison(stale, keyless));
         seeks.put(stale.partition(), 0L);

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
+import dev.millrace.connector.jdbc.database.Database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.row.BulkWriter;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
@@ -43,18 +44,18 @@ final class RowStatements {
     private final Dialect dialect;
     private final Set<TableName> warned = new HashSet<>();
     private final int batchSize;
-    private final Runnable onAnswer;
+    private final Database database;
     private final BulkWriter bulk;
-    private final DeclaredKeys declaredKeys = new DeclaredKeys();
+    private final DeclaredKeys declaredKeys;
     /** The last upsert of each table. Building its text takes about as long as sending a few rows. */
     private final Map<TableName, Upsert> upserts = new HashMap<>();
 
     private volatile @Nullable Sent current;
 
-    /** @param onAnswer tells a long transaction from a database that hangs */
-    RowStatements(Dialect dialect, int batchSize, Runnable onAnswer) {
-        this.onAnswer = onAnswer;
-        this.dialect = dialect;
+    RowStatements(Database database, int batchSize) {
+        this.database = database;
+        this.dialect = database.dialect();
+        this.declaredKeys = new DeclaredKeys(database.terms());
         this.batchSize = batchSize;
         this.bulk = dialect.bulkWriter();
     }
@@ -74,7 +75,7 @@ final class RowStatements {
                 send(statements, !plain.contains(alike.get(0).target().table()), alike);
                 renumber(statements, alike);
                 current = null;
-                onAnswer.run();
+                database.onRows();
                 start = end;
             }
         }
@@ -94,7 +95,7 @@ final class RowStatements {
             if (changed < rows.size() && warned.add(table)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
-                        table);
+                        database.terms().of(table));
             }
         } else if (rows.stream().anyMatch(SinkRow::isSearched)) {
             send(

@@ -316,9 +316,9 @@ public final class Sink implements TableWriter {
     }
 
     private RetriableException retry(JdbiException failure, long tookMs) {
-        String table = writer.takeFailedTable(failure);
+        Text table = writer.takeFailedTable(failure);
         if (!database.isTransient(failure) && !hadLostOffsetsTable()) {
-            throw database.failed(FAILED + table, failure);
+            throw database.failed(Text.of(FAILED, table), failure);
         }
         int retries = config.maxRetries();
         if (!database.waitsForFile(failure) && ++failures > retries) {

@@ -19,6 +19,8 @@ import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -208,8 +210,8 @@ final class SinkWriter implements WaitingWriter {
         waitingRowsAreStale = true;
     }
 
-    /** Returns "table NAME: " for a failure in a table that it does not name; else "". */
-    String takeFailedTable(JdbiException failure) {
+    /** See {@link Transactions#takeFailedTable}. */
+    Text takeFailedTable(JdbiException failure) {
         return transactions.takeFailedTable(failure);
     }
 
@@ -245,7 +247,7 @@ final class SinkWriter implements WaitingWriter {
                 if (!whole) {
                     writeHalving(items);
                 }
-                throw e;
+                throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
             }
         }
         if (alteration != null) {
@@ -462,8 +464,9 @@ final class SinkWriter implements WaitingWriter {
             refuse(row.record(), row.row(), refusal);
         } else if (overdue) {
             suspendFor(row.row(), refusal);
-            String reason =
-                    Objects.requireNonNullElseGet(row.explain(), () -> transactions.explain(row.row(), refusal));
+            String reason = Objects.requireNonNullElseGet(
+                    row.explain(),
+                    () -> transactions.explain(row.row(), refusal).toString());
             badRecords.setAside(
                     row.record(),
                     Text.format(

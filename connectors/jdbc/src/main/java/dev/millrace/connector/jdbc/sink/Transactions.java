@@ -8,6 +8,8 @@ import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ final class Transactions {
     Transactions(Database database, int batchSize) {
         this.database = database;
         this.dialect = database.dialect();
-        this.statements = new RowStatements(dialect, batchSize, database::onRows);
+        this.statements = new RowStatements(database, batchSize);
     }
 
     /**
@@ -154,31 +156,36 @@ final class Transactions {
         });
     }
 
-    /** Returns "table NAME: " if the last transaction has failed in a table that the failure does not name; else "". */
-    String takeFailedTable(JdbiException failure) {
+    /** Returns the table in which the last transaction has failed, if any. It reads "table NAME: ", unless the database names it. */
+    Text takeFailedTable(JdbiException failure) {
         TableName table = failedTable;
         failedTable = null;
-        return table == null || database.explain(failure).contains(Printable.line(table.table()))
-                ? ""
-                : "table " + table + ": ";
+        if (table == null) {
+            return Text.of();
+        }
+        Term term = database.terms().of(table);
+        return database.explain(failure).contains(Printable.line(table.table()))
+                ? Text.of(term.as(""))
+                : Text.of("table ", term, ": ");
     }
 
     /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
-    String explain(SinkRow row, Refusal refusal) {
+    Text explain(SinkRow row, Refusal refusal) {
         if (refusal.failure() instanceof RowStatements.RefusedRowException own) {
-            return Printable.line(String.valueOf(own.getMessage()));
+            return Text.of(Printable.line(String.valueOf(own.getMessage())));
         }
-        String place = "table " + row.target().table() + ": ";
+        TableName table = row.target().table();
+        Text place = Text.of("table ", database.terms().of(table));
         boolean mayBeOfValue = !Set.of(FailureKind.FOREIGN_KEY, FailureKind.DUPLICATE_KEY, FailureKind.NULL)
                 .contains(refusal.kind());
         for (int i = 0; i < row.values().length && mayBeOfValue; i++) {
             TableColumn column = row.target().columns().get(i);
-            if (refuses(row.target().table(), column, row.values()[i], refusal.failure())) {
-                place = "column '" + Printable.line(column.name()) + "' of " + place;
+            if (refuses(table, column, row.values()[i], refusal.failure())) {
+                place = Text.of("column ", database.terms().of(table, column.name()));
                 break;
             }
         }
-        return place + database.explain(refusal.cause());
+        return Text.of(place, ": ", database.explain(refusal.cause()));
     }
 
     private boolean refuses(TableName table, TableColumn column, @Nullable Object value, SQLException failure) {

@@ -98,10 +98,9 @@ public final class Alterations {
             return false;
         }
         Code.TABLE_MISMATCH.warn(
-                "Column '{}' of table {} allows null from here on, because a record has no value for it; set"
+                "Column {} allows null from here on, because a record has no value for it; set"
                         + " {auto.evolve=false} to refuse such records.",
-                Printable.line(column),
-                table);
+                database.terms().of(table, column));
         return true;
     }
 
@@ -134,14 +133,13 @@ public final class Alterations {
         if (described == null) {
             plain.run();
         } else {
-            described.create(
-                    rules.names().of(shape.record()), shape.record(), new NewTable(name, ordered, keys), plain);
+            described.create(tables.provenance(shape.record()), new NewTable(name, ordered, keys), plain);
         }
         Catalog.Table table = tables.find(shape.table());
         if (table == null) {
             throw Code.MISSING_TABLE.error("table {} was created and can't be found; see {table.name.format}", name);
         }
-        tables.onCreated(table);
+        tables.onUsed(table, shape.record());
         if (!groups.isEmpty()) {
             new KeyIndexes(database).create(table, groups);
         }
@@ -174,7 +172,7 @@ public final class Alterations {
             if (described == null) {
                 plain.run();
             } else {
-                described.addColumn(rules.names().of(shape.record()), shape.record(), table.name(), real, plain);
+                described.addColumn(tables.provenance(shape.record()), table.name(), real, plain);
             }
         }
         tables.forget(shape.table());

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
+import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -43,15 +43,11 @@ record ClearedTable(Map<TableColumn, Column> made, List<Column> key, boolean isO
         return new ClearedTable(made, key, isOutdated);
     }
 
-    /**
-     * Returns the declaration for each column that needs another kind of type.
-     *
-     * @param defined the columns whose types come from their source's SQL
-     */
-    Map<TableColumn, String> otherTypes(Set<String> defined, SqlTypes types) {
+    /** Returns the declaration for each column that needs another kind of type, unless its type comes from its source's SQL. */
+    Map<TableColumn, String> otherTypes(Provenance from, SqlTypes types) {
         Map<TableColumn, String> declarations = new LinkedHashMap<>();
         made.forEach((column, field) -> {
-            String declaration = defined.contains(field.name()) ? null : types.declaration(field, key);
+            String declaration = from.ownColumn(field.name()) != null ? null : types.declaration(field, key);
             if (declaration != null && differs(types.existing(declaration).kind(), column.type(), types)) {
                 declarations.put(column, declaration);
             }

@@ -2,6 +2,7 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.ColumnType;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
@@ -191,7 +192,7 @@ public final class ExpectedRows {
         String name = note(shape.table());
         Written known = Objects.requireNonNull(written.get(name));
 
-        Map<String, ColumnDefinition> own = tables.ownColumns(record);
+        Provenance from = tables.provenance(record);
         List<String> columns = new ArrayList<>();
         List<Cell> cells = new ArrayList<>();
         int keys = 0;
@@ -203,7 +204,7 @@ public final class ExpectedRows {
                 columns.add(field);
                 cells.add(new Cell(input, null, null));
             } else if (input.column().key() || !column.computed()) {
-                ColumnDefinition source = own.get(field);
+                ColumnDefinition source = from.ownColumn(field);
                 boolean isOfSource =
                         source != null && source.type().equals(column.type().name());
                 columns.add(column.name());

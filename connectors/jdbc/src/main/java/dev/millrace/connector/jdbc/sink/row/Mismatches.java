@@ -20,6 +20,7 @@ import dev.millrace.rows.contract.Table;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.type.ValueType;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -142,6 +143,7 @@ public final class Mismatches {
     }
 
     private void compare(Shape shape, Catalog.Table table) {
+        database.terms().put(table.name(), shape.record().originalTopic());
         Set<String> written = new HashSet<>();
         List<String> key = new ArrayList<>();
         for (Shape.Input input : shape.inputs()) {
@@ -166,7 +168,8 @@ public final class Mismatches {
                     && rules.action() != SinkRow.Action.UPDATE
                     && !tables.relaxes(table.name())) {
                 refuse(
-                        place(table.name(), column) + " needs a value, and the rows of "
+                        place(table.name(), column),
+                        " needs a value, and the rows of "
                                 + shape.record().topic()
                                 + " have no such field; give it a default, allow null, or add the field ",
                         WITH_SELECT);
@@ -187,20 +190,24 @@ public final class Mismatches {
         }
         ColumnType type = column.type();
         ValueType given = ConnectTypes.valueType(field.type());
-        String mismatch = place(table, column) + " is of type " + type.name() + ", and its field is "
-                + given.name().toLowerCase(Locale.ROOT);
+        Text mismatch = Text.format(
+                "{} is of type {}, and its field is {}",
+                place(table, column),
+                type.name(),
+                given.name().toLowerCase(Locale.ROOT));
         boolean mixesTimes = type.isTemporal()
                 ? COUNTS.contains(given)
                 : TIMES.containsKey(given) && (NUMBERS.contains(type.kind()) || type.kind() == Kind.BOOLEAN);
         if (cannotHold(type, given)
                 || (mixesTimes && samples(given).allMatch(sample -> refuses(type, field.type(), sample)))) {
-            refuse(mismatch + "; change the column's type, or convert the field ", WITH_SELECT);
+            refuse(mismatch, "; change the column's type, or convert the field ", WITH_SELECT);
         } else if (mixesTimes && type.kind() == Kind.WHOLE_NUMBER) {
             warn(
-                    mismatch + ", so it gets a count since 1970; change the column's type, or convert the field ",
+                    mismatch,
+                    ", so it gets a count since 1970; change the column's type, or convert the field ",
                     WITH_SELECT);
         } else if (mayNotHold(type, field.type(), given) && !tables.mayGrow(table, column)) {
-            warn(mismatch + ", so it may refuse values; widen the column, or convert the field ", WITH_SELECT);
+            warn(mismatch, ", so it may refuse values; widen the column, or convert the field ", WITH_SELECT);
         }
     }
 
@@ -249,7 +256,7 @@ public final class Mismatches {
                                 && Set.copyOf(each.columns()).equals(Set.copyOf(key)));
     }
 
-    private static String place(TableName table, TableColumn column) {
-        return "column '" + column.name() + "' of table " + table;
+    private Text place(TableName table, TableColumn column) {
+        return Text.of("column ", database.terms().of(table, column.name()));
     }
 }

@@ -5,10 +5,10 @@ import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
+import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
-import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.connect.ConnectValues;
 import dev.millrace.rows.connect.ResultKey;
@@ -17,7 +17,6 @@ import dev.millrace.rows.connect.UnavailableValue;
 import dev.millrace.rows.connect.ValueText;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
-import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +47,6 @@ public final class RowMaker {
      *
      * @param inputs one for each column of the target
      * @param fittings one for each input
-     * @param own the source's columns, if it is of this engine
      * @param behind the columns that must follow the type of their field
      */
     private record Mapping(
@@ -56,12 +54,12 @@ public final class RowMaker {
             List<Input> inputs,
             ColumnValues.Fitting[] fittings,
             List<Shape.Copy> copies,
-            Map<String, ColumnDefinition> own,
+            Provenance from,
             BitSet behind) {
 
         /** A source sends the values beyond a type's range as text, such as infinity. The column may hold them. */
         boolean isBehind(SinkRecord record, int index) throws ValueException {
-            if (!behind.get(index) || own.containsKey(inputs.get(index).column().name())) {
+            if (!behind.get(index) || from.ownColumn(inputs.get(index).column().name()) != null) {
                 return behind.get(index);
             }
             Object given = inputs.get(index).source().value(record);
@@ -77,7 +75,7 @@ public final class RowMaker {
     private final RowIds ids;
     private final ColumnValues columnValues;
     private final ShapeCache<Mapping> mappings;
-    private final Set<String> warnings = new HashSet<>();
+    private final Set<List<Object>> warnings = new HashSet<>();
 
     /** The answers of {@link #deletesNothing} by topic, until a table may have been created. */
     private final Map<String, Boolean> lacksTable = new HashMap<>();
@@ -238,7 +236,7 @@ public final class RowMaker {
                     : described
                             .growth()
                             .obstacle(target.table(), target.columns().get(index));
-            throw new RowException(Text.of(place(target, index) + " ", e.typedReason(), obstacle), true);
+            throw new RowException(Text.of(place(target, index), " ", e.typedReason(), obstacle), true);
         }
     }
 
@@ -271,8 +269,10 @@ public final class RowMaker {
         if (index < target.keys() && loss.mergesKeys()) {
             throw ValueException.of("is part of the primary key and {}", loss.description());
         }
-        if (loss != Loss.TEXT_AS_NUMBER && warnings.add(place(target, index) + loss)) {
-            Code.CHANGED_VALUE.warn("A value for {} {}.", Printable.line(place(target, index)), loss.description());
+        if (loss != Loss.TEXT_AS_NUMBER
+                && warnings.add(
+                        List.of(target.table(), target.columns().get(index).name(), loss))) {
+            Code.CHANGED_VALUE.warn("A value for {} {}.", place(target, index), loss.description());
         }
     }
 
@@ -328,14 +328,16 @@ public final class RowMaker {
                 isRefused,
                 isLoss,
                 mapping.isBehind(record, index),
-                mapping.own().get(input.column().name()));
+                mapping.from().ownColumn(input.column().name()));
         List<Column> keys =
                 mapping.inputs().stream().map(Input::column).filter(Column::key).toList();
         return growth.grow(mapping.target().table(), need, keys);
     }
 
-    private static String place(Target target, int index) {
-        return "column '" + target.columns().get(index).name() + "' of table " + target.table();
+    private Text place(Target target, int index) {
+        return Text.of(
+                "column ",
+                tables.terms().of(target.table(), target.columns().get(index).name()));
     }
 
     /** Returns an update without the unavailable values. In place of an upsert, it must find its row. */
@@ -398,7 +400,7 @@ public final class RowMaker {
         if (rules.action() == SinkRow.Action.UPSERT && !deletes && all.keys() > 0 && !target.isSearched()) {
             tables.requireUniqueKey(target);
         }
-        Map<String, ColumnDefinition> own = tables.ownColumns(shape.record());
+        Provenance from = tables.provenance(shape.record());
         BitSet behind = new BitSet();
         for (int i = 0; i < columns.size() && !deletes; i++) {
             Input input = inputs.get(i);
@@ -408,11 +410,11 @@ public final class RowMaker {
                             target.table(),
                             columns.get(i),
                             input.schema() == null ? null : input.column().type(),
-                            own.get(input.column().name())));
+                            from.ownColumn(input.column().name())));
         }
         var fittings = new ColumnValues.Fitting[inputs.size()];
         Arrays.setAll(fittings, i -> fitting(target, i, inputs.get(i)));
-        return new Mapping(target, inputs, fittings, shape.copies(), own, behind);
+        return new Mapping(target, inputs, fittings, shape.copies(), from, behind);
     }
 
     private static ColumnValues.Fitting fitting(Target target, int index, Input input) {

@@ -18,6 +18,7 @@ import dev.millrace.rows.connect.KeyPart;
 import dev.millrace.rows.connect.NearestType;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.table.ColumnDefinition;
 import dev.millrace.rows.type.ValueType;
 import dev.millrace.rows.value.TimeText;
@@ -254,7 +255,7 @@ final class Shapes {
         Map<String, Input> inputs = new LinkedHashMap<>();
         for (Field field : schema.fields()) {
             Source source = fields.defaults()
-                    ? record -> withDefault((Struct) part.apply(record), field)
+                    ? record -> withDefault(record, (Struct) part.apply(record), field)
                     : record -> ((Struct) part.apply(record)).getWithoutDefault(field.name());
             inputs.put(field.name(), typed(field.name(), typeOf(field, schema), source));
         }
@@ -282,15 +283,18 @@ final class Shapes {
         return definition != null && (dialect == null || dialect.engine().keepsJsonText(definition.type()));
     }
 
-    private @Nullable Object withDefault(Struct struct, Field field) {
+    private @Nullable Object withDefault(SinkRecord record, Struct struct, Field field) {
         Object value = Fields.value(struct, field);
         if (value != null || field.schema().defaultValue() == null) {
             return value;
         }
         if (defaulted.add(field.name())) {
-            Code.CHANGED_VALUE.warn(
-                    "Field {} is null and is written as its default; {replace.null.with.default=false} keeps nulls.",
-                    Printable.line(field.name()));
+            Code.CHANGED_VALUE
+                    .of(
+                            "Field {} is null and is written as its default; {replace.null.with.default=false} keeps nulls.",
+                            Term.column(field.name()).as(Printable.line(field.name())))
+                    .about(Term.table(record.originalTopic()))
+                    .raise();
         }
         return field.schema().defaultValue();
     }

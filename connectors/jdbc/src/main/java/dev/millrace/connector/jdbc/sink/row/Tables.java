@@ -2,19 +2,19 @@ package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.TableTerms;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sink.table.ChangedColumns;
 import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.KeyIndexes;
+import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.ValueException;
-import dev.millrace.rows.connect.DefinedTable;
 import dev.millrace.rows.connect.KeyColumn;
 import dev.millrace.rows.connect.KeyPart;
-import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.time.ZoneId;
@@ -70,7 +70,7 @@ public final class Tables {
 
     /**
      * @param described null unless the sink works from descriptions
-     * @param mirroredTopics see {@link Mirror#requestWholeTransactions}
+     * @param mirroredTopics see {@link dev.millrace.rows.contract.TableSinkContext#requestWholeTransactions}
      */
     public Tables(Database database, Rules rules, @Nullable DescribedTables described, Set<?> mirroredTopics) {
         this.mirroredTopics = mirroredTopics;
@@ -91,13 +91,7 @@ public final class Tables {
 
     /** Returns the table of a record. */
     public TableName of(SinkRecord record) throws RowException {
-        try {
-            return described == null
-                    ? rules.names().of(record)
-                    : described.place(rules.names().of(record), record);
-        } catch (ValueException e) {
-            throw new RowException("the record " + e.reason());
-        }
+        return described == null ? rules.names().of(record) : described.places().place(provenance(record));
     }
 
     /** Returns the growth of columns; null if they stay as they are. */
@@ -106,13 +100,19 @@ public final class Tables {
         return rules.evolves() ? described : null;
     }
 
-    /** Returns the columns of a record's source, if that is of this engine. */
-    Map<String, ColumnDefinition> ownColumns(SinkRecord record) throws RowException {
+    Provenance provenance(SinkRecord record) throws RowException {
+        TableName wanted = rules.names().of(record);
         try {
-            return described == null ? Map.of() : described.ownColumns(DescribedTables.definedIn(record));
+            return described == null
+                    ? new Provenance(wanted, record.originalTopic(), null, null)
+                    : described.provenance(wanted, record);
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
+    }
+
+    TableTerms terms() {
+        return database.terms();
     }
 
     boolean isBehind(TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
@@ -171,8 +171,7 @@ public final class Tables {
         }
         var indexes = new KeyIndexes(database);
         var cleared = ClearedTable.of(table, fresh, column -> mayGrow(table.name(), column));
-        Map<TableColumn, String> otherTypes =
-                cleared.otherTypes(ownColumns(record).keySet(), dialect.types());
+        Map<TableColumn, String> otherTypes = cleared.otherTypes(provenance(record), dialect.types());
         if (cleared.isOutdated() || indexes.hasOther(table, fresh.groups())) {
             described.setAside(table.name(), record.originalTopic(), "its rows have another key or other columns");
             forget();
@@ -225,20 +224,20 @@ public final class Tables {
      * @throws AlterationException when a mirror's source has renamed its key, or given a column another kind of type
      */
     Target target(Shape shape) throws RowException {
+        SinkRecord record = shape.record();
+        Provenance from = provenance(record);
         try {
             if (described != null) {
-                SinkRecord record = shape.record();
-                require(described.succession(rules.names().of(record), shape.table(), record, isMirrored(record)));
+                require(described.places().succession(from, shape.table(), isMirrored(record)));
             }
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
-            used.add(table.name());
+            onUsed(table, record);
             if (described != null) {
-                described.onFound(rules.names().of(shape.record()), shape.record(), table, isMirrored(shape.record()));
+                described.onFound(from, record, table, isMirrored(record));
             }
-            ChangedColumns changes = described != null && separatesKeys() && isMirrored(shape.record())
-                    ? described.changedColumns()
-                    : null;
+            ChangedColumns changes =
+                    described != null && separatesKeys() && isMirrored(record) ? described.changedColumns() : null;
             String key = changes == null ? null : KeyColumn.of(shape.record());
             if (changes != null && key != null) {
                 require(changes.renamingOfKey(table, key, shape.order()));
@@ -257,8 +256,8 @@ public final class Tables {
                 alterations().evolve(table, missing, shape);
                 return target(shape);
             }
-            if (changes != null) {
-                followMirror(changes, shape, table, columns);
+            if (changes != null && from.defined() != null) {
+                followMirror(changes, from, shape, table, columns);
             }
             long keys = shape.inputs().stream()
                     .filter(input -> input.column().key())
@@ -275,18 +274,13 @@ public final class Tables {
         }
     }
 
-    private void followMirror(ChangedColumns changes, Shape shape, Catalog.Table table, List<TableColumn> columns)
-            throws RowException, ValueException {
-        DefinedTable defined = DescribedTables.definedIn(shape.record());
-        if (defined == null) {
-            return;
-        }
-        Map<String, ColumnDefinition> own = ownColumns(shape.record());
+    private void followMirror(
+            ChangedColumns changes, Provenance from, Shape shape, Catalog.Table table, List<TableColumn> columns) {
         for (int i = 0; i < columns.size(); i++) {
             Column field = shape.inputs().get(i).column();
-            ColumnDefinition definition = defined.columns().get(field.name());
+            ColumnDefinition definition = from.columns().get(field.name());
             if (definition != null && !field.key()) {
-                require(changes.retyping(table, columns.get(i), field, definition, own.get(field.name())));
+                require(changes.retyping(table, columns.get(i), field, definition, from.ownColumn(field.name())));
             }
         }
         for (TableColumn column : table.columns().values()) {
@@ -324,9 +318,11 @@ public final class Tables {
                 && own.size() < target.keys()
                 && target.identity().containsAll(own)
                 && mayGrow(target.table(), target.columns().get(target.indexOf(own.get(0))))) {
-            throw new ConnectException(Printable.line(
-                    "table " + target.table() + " has the key " + own + ", which would merge rows with the key "
-                            + target.identity() + "; drop the table, or give it that key"));
+            throw Code.TABLE_MISMATCH.error(
+                    "table {} has the key {}, which would merge rows with the key {}; drop the table, or give it that key",
+                    target.table(),
+                    Printable.line(own.toString()),
+                    Printable.line(target.identity().toString()));
         }
         boolean lacksKey = !target.definition().type().equals("VIEW")
                 && database.catalog().indexes(target.table()).values().stream()
@@ -347,7 +343,8 @@ public final class Tables {
         }
     }
 
-    void onCreated(Catalog.Table table) {
+    void onUsed(Catalog.Table table, SinkRecord record) {
+        terms().put(table.name(), record.originalTopic());
         used.add(table.name());
     }
 
@@ -372,15 +369,7 @@ public final class Tables {
         if (wanted.equals(hidden)) {
             return null;
         }
-        Catalog.Table known = existing.get(wanted);
-        if (known != null) {
-            return known;
-        }
-        Catalog.Table found = read(wanted).orElse(null);
-        if (found != null) {
-            existing.put(wanted, found);
-        }
-        return found;
+        return existing.computeIfAbsent(wanted, absent -> read(wanted).orElse(null));
     }
 
     Optional<Catalog.Table> read(TableName wanted) {

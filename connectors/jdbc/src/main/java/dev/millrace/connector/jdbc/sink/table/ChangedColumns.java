@@ -110,9 +110,8 @@ public final class ChangedColumns {
         String name = statements.oldName(column.name(), taken -> table.column(taken) != null);
         rename(table.name(), column, name);
         Code.TABLE_MISMATCH.warn(
-                "Column '{}' of table {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",
-                Printable.line(column.name()),
-                table.name(),
+                "Column {} is made again, because its source has changed from {} to {}; its former values and indexes are in '{}', which you may drop.",
+                statements.terms().of(table.name(), column.name()),
                 Printable.line(column.followed()),
                 Printable.line(followed),
                 Printable.line(name));
@@ -130,9 +129,8 @@ public final class ChangedColumns {
         JdbiException refusal = statements.attempt(handle -> engine.removeDefault(handle, table, column));
         if (refusal != null) {
             Code.TABLE_MISMATCH.warn(
-                    "Column '{}' of table {} is not in its source, and new rows get its default; remove that by hand: {}",
-                    Printable.line(column.name()),
-                    table,
+                    "Column {} is not in its source, and new rows get its default; remove that by hand: {}",
+                    statements.terms().of(table, column.name()),
                     statements.database().explain(refusal));
         }
     }

@@ -140,9 +140,8 @@ public final class ColumnGrowth {
                 && types.holds(engine.dialect().types().existing(ofSource.type()), column.type());
         if (!isWider && warned.add(List.of(table, column.name()))) {
             Code.TABLE_MISMATCH.warn(
-                    "Column '{}' of table {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
-                    Printable.line(column.name()),
-                    table,
+                    "Column {} stays {}, though its source has {}, which may not hold its earlier values; alter it by hand.",
+                    statements.terms().of(table, column.name()),
                     column.type().name(),
                     Printable.line(ofSource.type()));
         }
@@ -151,7 +150,7 @@ public final class ColumnGrowth {
 
     /** Notes a column that the sink has added or widened. */
     void onMade(TableNote note, MadeColumn column, List<String> userTypes) {
-        String id = statements.database().catalog().idOf(note.name());
+        String id = notes.idOf(note.name());
         Made before =
                 note.made() == null || !notes.isStillMade(note) ? new Made(id, List.of(), List.of(), "") : note.made();
         Made made = before.with(column);
@@ -164,13 +163,13 @@ public final class ColumnGrowth {
     }
 
     void onMade(TableName table, MadeColumn column) {
-        notes.own().stream().filter(note -> note.name().equals(table)).forEach(note -> onMade(note, column, List.of()));
+        notes.own(table).forEach(note -> onMade(note, column, List.of()));
     }
 
     /** Gives the announced columns of a table the types that they have got, after a failed statement or a task that has died. */
     void settle(TableName name) {
-        for (TableNote note : List.copyOf(notes.own())) {
-            Made made = note.name().equals(name) ? note.made() : null;
+        for (TableNote note : notes.own(name)) {
+            Made made = note.made();
             boolean isOpen = made != null
                     && made.columns().stream().anyMatch(column -> column.type().equals(MadeColumn.ANNOUNCED));
             Catalog.Table table = isOpen ? statements.find(name) : null;
@@ -186,15 +185,8 @@ public final class ColumnGrowth {
                     columns.add(column.with(present.type().name()));
                 }
             }
-            String id = made.id().isEmpty() ? statements.database().catalog().idOf(name) : made.id();
-            notes.put(new TableNote(
-                    note.origin(),
-                    table.name().parts(),
-                    note.prepared(),
-                    note.filled(),
-                    new Made(id, columns, made.types(), made.storeId()),
-                    note.pending(),
-                    note.added()));
+            String id = made.id().isEmpty() ? notes.idOf(name) : made.id();
+            notes.put(note.with(note.origin(), table.name()).with(new Made(id, columns, made.types(), made.storeId())));
             forget();
         }
     }
@@ -279,9 +271,8 @@ public final class ColumnGrowth {
                             + " reads it: drop that, run again, and create it afterwards";
             refusals.put(List.of(table, column.name()), reason);
             Code.TABLE_MISMATCH.warn(
-                    "Column '{}' of table {} can't grow to hold a new value; {}{}",
-                    name,
-                    table,
+                    "Column {} can't grow to hold a new value; {}{}",
+                    statements.terms().of(table, column.name()),
                     views.isEmpty() ? "widen it by hand: " : "",
                     reason);
             return false;
@@ -294,9 +285,8 @@ public final class ColumnGrowth {
         if (wider.type().single().kind() == ColumnType.Kind.TEXT
                 && column.type().single().kind() != ColumnType.Kind.TEXT) {
             Code.TABLE_MISMATCH.warn(
-                    "Column '{}' of table {} is text from here on, because {} can't hold a new value. Earlier rows have the database's own text for theirs.",
-                    name,
-                    table,
+                    "Column {} is text from here on, because {} can't hold a new value. Earlier rows have the database's own text for theirs.",
+                    statements.terms().of(table, column.name()),
                     column.type().name());
         } else {
             LOG.info(

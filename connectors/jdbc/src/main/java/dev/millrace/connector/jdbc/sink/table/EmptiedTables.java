@@ -87,15 +87,17 @@ public final class EmptiedTables {
                 });
     }
 
-    private static void report(TableNote note, String cause, boolean rewrites) {
+    private void report(TableNote note, String cause, boolean rewrites) {
         if (rewrites) {
             Code.INCOMPLETE_TARGET.warn(
                     "Table {} was {}, and is written again from the records that its topic still has; --fresh reads the source again.",
-                    note.name(),
+                    statements.terms().of(note.name()),
                     cause);
         } else {
             Code.INCOMPLETE_TARGET.warn(
-                    "Table {} was {}, and gets only new records; --fresh writes all rows again.", note.name(), cause);
+                    "Table {} was {}, and gets only new records; --fresh writes all rows again.",
+                    statements.terms().of(note.name()),
+                    cause);
         }
     }
 }

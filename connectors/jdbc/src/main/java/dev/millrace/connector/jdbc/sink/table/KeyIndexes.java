@@ -54,7 +54,7 @@ public final class KeyIndexes {
         if (!hasKey(table)) {
             Code.MISSING_KEY.warn(
                     "Table {} gets no index on {}, so each change reads it whole: {}",
-                    table.name(),
+                    statements.terms().of(table.name()),
                     Printable.line(key.toString()),
                     refusal == null
                             ? "group by a text or a number too"

@@ -25,27 +25,29 @@ public final class KeySeparation {
 
     /** Copies a column, and renames it. Returns whether the database has done so. */
     public boolean begin(Catalog.Table table, TableColumn shared, String keyName) {
-        String name = statements.engine().dialect().quote(table.name());
+        String name = statements.quote(table.name());
         String copy = copyOf(shared.name());
         String type = shared.type().name();
         growth.onMade(table.name(), new TableNote.MadeColumn(keyName, type, "", ""));
         JdbiException refusal = statements.attempt(handle -> {
             if (!table.columns().containsKey(copy)) {
-                Engine.execute(handle, "ALTER TABLE " + name + " ADD COLUMN " + quote(copy) + " " + type);
+                Engine.execute(handle, "ALTER TABLE " + name + " ADD COLUMN " + statements.quote(copy) + " " + type);
             }
-            Engine.execute(handle, "UPDATE " + name + " SET " + quote(copy) + " = " + quote(shared.name()));
+            Engine.execute(
+                    handle,
+                    "UPDATE " + name + " SET " + statements.quote(copy) + " = " + statements.quote(shared.name()));
             Engine.execute(handle, statements.renaming(table.name(), shared.name(), keyName));
         });
         if (refusal == null) {
             Code.TABLE_MISMATCH.warn(
                     "Table {} has its key in the column '{}' from here on, because a row has another value in '{}'.",
-                    table.name(),
+                    statements.terms().of(table.name()),
                     keyName,
                     Printable.line(shared.name()));
         } else {
             Code.TABLE_MISMATCH.warn(
                     "Table {} can't get a column for its key: {}",
-                    table.name(),
+                    statements.terms().of(table.name()),
                     statements.database().explain(refusal));
         }
         return refusal == null;
@@ -63,9 +65,5 @@ public final class KeySeparation {
 
     private static String copyOf(String column) {
         return "millrace_" + Integer.toHexString(column.hashCode());
-    }
-
-    private String quote(String column) {
-        return statements.engine().dialect().quote(column);
     }
 }

@@ -69,8 +69,8 @@ public final class SearchIndexes {
     private void create(TableName table, TableColumn column) {
         Engine engine = statements.engine();
         String name = "millrace_" + Integer.toHexString((table + "." + column.name()).hashCode());
-        if (statements.attempt("CREATE INDEX " + name + " ON "
-                        + engine.dialect().quote(table) + " " + engine.searchIndex(column))
+        if (statements.attempt(
+                        "CREATE INDEX " + name + " ON " + statements.quote(table) + " " + engine.searchIndex(column))
                 == null) {
             LOG.info(
                     "adds an index for deletes: table={} column={} index={}",

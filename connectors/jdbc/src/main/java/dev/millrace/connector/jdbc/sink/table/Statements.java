@@ -2,9 +2,9 @@ package dev.millrace.connector.jdbc.sink.table;
 
 import dev.millrace.connector.jdbc.database.Catalog;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.TableTerms;
 import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.definition.Omissions;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.table.ColumnDefinition;
 import java.sql.SQLException;
@@ -47,6 +47,18 @@ record Statements(Database database, Engine engine) {
         return attempt(handle -> Engine.execute(handle, sql));
     }
 
+    String quote(String name) {
+        return engine.dialect().quote(name);
+    }
+
+    String quote(TableName table) {
+        return engine.dialect().quote(table);
+    }
+
+    TableTerms terms() {
+        return database.terms();
+    }
+
     /** Returns a free name for a table or column that is set aside. */
     String oldName(String name, Predicate<String> isTaken) {
         String stem = (engine.dialect().tooLong(name + "_old999") == null ? name : "millrace") + "_old";
@@ -58,14 +70,19 @@ record Statements(Database database, Engine engine) {
     }
 
     String renaming(TableName table, String from, String to) {
-        Dialect dialect = engine.dialect();
-        return "ALTER TABLE " + dialect.quote(table) + " RENAME COLUMN " + dialect.quote(from) + " TO "
-                + dialect.quote(to);
+
+        return "ALTER TABLE " + quote(table) + " RENAME COLUMN " + quote(from) + " TO " + quote(to);
+    }
+
+    String renaming(TableName table, String name) {
+        TableName renamed = TableName.in(
+                engine.dialect().schemasAreCatalogs() ? table.parts().get(0) : null, name);
+        return "ALTER TABLE " + quote(table) + " RENAME TO " + quote(renamed);
     }
 
     /** Returns the first of a column's forms that the database takes; else the last. */
     ColumnSql firstTaken(List<ColumnSql> forms) {
-        String probe = engine.dialect().quote("millrace_" + UUID.randomUUID());
+        String probe = quote("millrace_" + UUID.randomUUID());
         for (ColumnSql form : forms.subList(0, forms.size() - 1)) {
             JdbiException refusal = attempt(handle -> {
                 Engine.execute(handle, "CREATE TEMPORARY TABLE " + probe + " (" + form.text() + ")");
@@ -90,9 +107,7 @@ record Statements(Database database, Engine engine) {
     boolean createSchema(String name) {
         return database.catalog().hasSchema(name)
                 || (engine.dialect().tooLong(name) == null
-                        && attempt("CREATE SCHEMA IF NOT EXISTS "
-                                        + engine.dialect().quote(name))
-                                == null);
+                        && attempt("CREATE SCHEMA IF NOT EXISTS " + quote(name)) == null);
     }
 
     Catalog.@Nullable Table find(TableName table) {

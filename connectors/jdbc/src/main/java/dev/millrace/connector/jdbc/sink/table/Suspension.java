@@ -72,10 +72,7 @@ record Suspension(Statements statements, TableNotes notes) {
 
     private @Nullable TableNote noteOf(TableName table) {
         notes.reload();
-        return notes.own().stream()
-                .filter(note -> note.name().equals(table))
-                .findFirst()
-                .orElse(null);
+        return notes.own(table).stream().findFirst().orElse(null);
     }
 
     /** Forgets a constraint that the user has dropped already. */
@@ -103,8 +100,7 @@ record Suspension(Statements statements, TableNotes notes) {
     }
 
     private static TableNote withPending(TableNote note, String engine, List<Constraint> more) {
-        TableNote.Pending pending = Objects.requireNonNullElse(
-                note.pending(), new TableNote.Pending(engine, List.of(), List.of(), List.of()));
+        TableNote.Pending pending = Objects.requireNonNullElse(note.pending(), TableNote.Pending.NONE);
         List<Constraint> all = Stream.concat(pending.constraints().stream(), more.stream())
                 .distinct()
                 .toList();

@@ -144,7 +144,7 @@ final class TableCreation {
             items.add(primaryKey(ownNames, keySuffix));
         }
         items.addAll(sortConstraints(attempt));
-        before.add("CREATE TABLE " + engine.dialect().quote(table.name()) + " (" + String.join(", ", items) + ")"
+        before.add("CREATE TABLE " + statements.quote(table.name()) + " (" + String.join(", ", items) + ")"
                 + engine.tableOptions() + options(attempt));
         before.addAll(after);
         return before;
@@ -178,7 +178,7 @@ final class TableCreation {
     private String column(Column column, @Nullable ColumnDefinition definition, Attempt attempt) {
         String plainType = engine.dialect().types().declaration(column, table.keys());
         if (definition == null) {
-            return engine.dialect().quote(column.name()) + " " + plainType + (column.nullable() ? "" : " NOT NULL");
+            return statements.quote(column.name()) + " " + plainType + (column.nullable() ? "" : " NOT NULL");
         }
         boolean isIndexed = keepsConstraints
                 && ConnectTypes.valueType(column.type()) == ValueType.STRING
@@ -205,9 +205,7 @@ final class TableCreation {
         String plain = "PRIMARY KEY " + list.substring(0, list.length() - 1) + suffix + ")";
         return defined.table().constraints().stream()
                 .filter(each -> ownNames && isTheKey(each))
-                .map(each -> (each.name().isEmpty()
-                                ? ""
-                                : "CONSTRAINT " + engine.dialect().quote(each.name()) + " ")
+                .map(each -> (each.name().isEmpty() ? "" : "CONSTRAINT " + statements.quote(each.name()) + " ")
                         + Objects.requireNonNullElse(constraints.ownSql(each), plain))
                 .findFirst()
                 .orElse(plain);
@@ -250,10 +248,8 @@ final class TableCreation {
             if (isKept && isLater && (kind.refusesRows() || !engine.dialect().isColumnStore())) {
                 later.add(each);
             } else if (clause != null) {
-                clauses.add((each.name().isEmpty()
-                                ? ""
-                                : "CONSTRAINT " + engine.dialect().quote(each.name()) + " ")
-                        + clause);
+                clauses.add(
+                        (each.name().isEmpty() ? "" : "CONSTRAINT " + statements.quote(each.name()) + " ") + clause);
             } else {
                 omitted.add(new Omitted(
                         kind.words(),

@@ -75,7 +75,9 @@ public record TableNote(
      *
      * @param engine that of the constraints' SQL; empty if only their columns count
      */
-    public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {}
+    public record Pending(String engine, List<Constraint> constraints, List<Last> sequences, List<Omitted> omitted) {
+        static final Pending NONE = new Pending("", List.of(), List.of(), List.of());
+    }
 
     /** The constraints that the sink has added and that may refuse rows, with the names that they have got. */
     public record Added(String engine, List<Constraint> constraints) {}

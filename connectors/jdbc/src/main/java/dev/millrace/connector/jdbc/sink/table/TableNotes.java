@@ -39,6 +39,10 @@ public final class TableNotes {
 
     private static final int NO_PARTITION = -1;
 
+    // Places among the columns of the store. Those before them are its key.
+    private static final int OFFSET = 3;
+    private static final int TEXT = 4;
+
     private final Database database;
     private final Dialect dialect;
     private final @Nullable Store store;
@@ -60,7 +64,8 @@ public final class TableNotes {
         }
         List<String> columns = store.columns();
         List<Map.Entry<String, String>> rows = database.call(handle -> handle.select(
-                        dialect.select(store.table(), List.of(columns.get(0), columns.get(4)), columns.subList(2, 3)),
+                        dialect.select(
+                                store.table(), List.of(columns.get(0), columns.get(TEXT)), columns.subList(2, 3)),
                         NO_PARTITION)
                 .map((row, context) -> Map.entry(row.getString(1), String.valueOf(row.getString(2))))
                 .list());
@@ -68,11 +73,16 @@ public final class TableNotes {
         others.clear();
         rows.forEach(row -> parse(row.getValue()).ifPresent(note -> {
             if (row.getKey().equals(owner)) {
-                own.put(note.origin().name(), note);
+                keep(note);
             } else {
                 others.add(note);
             }
         }));
+    }
+
+    private void keep(TableNote note) {
+        own.put(note.origin().name(), note);
+        database.terms().put(note.name(), note.origin().topic());
     }
 
     private static Optional<TableNote> parse(String text) {
@@ -92,7 +102,7 @@ public final class TableNotes {
     TableNote of(TableName wanted) {
         String name = wanted.toString();
         if (store != null && !own.containsKey(name)) {
-            database.call(handle -> read(handle, store, name)).ifPresent(note -> own.put(name, note));
+            database.call(handle -> read(handle, store, name)).ifPresent(this::keep);
         }
         return own.get(name);
     }
@@ -100,7 +110,7 @@ public final class TableNotes {
     private Optional<TableNote> read(Handle handle, Store store, String name) {
         List<String> columns = store.columns();
         return handle.select(
-                        dialect.select(store.table(), columns.subList(4, 5), columns.subList(0, 3)),
+                        dialect.select(store.table(), List.of(columns.get(TEXT)), columns.subList(0, OFFSET)),
                         owner,
                         key(name),
                         NO_PARTITION)
@@ -109,7 +119,7 @@ public final class TableNotes {
                 .flatMap(TableNotes::parse);
     }
 
-    private String idOf(TableName table) {
+    String idOf(TableName table) {
         return database.catalog().idOf(table);
     }
 
@@ -149,6 +159,10 @@ public final class TableNotes {
         return List.copyOf(own.values());
     }
 
+    List<TableNote> own(TableName table) {
+        return own.values().stream().filter(note -> note.name().equals(table)).toList();
+    }
+
     /** Returns the notes of all connectors, the own ones first. */
     Stream<TableNote> all() {
         return Stream.concat(own().stream(), others.stream());
@@ -169,7 +183,7 @@ public final class TableNotes {
                 database.transaction(handle -> write(handle, store, note));
             }
         }
-        own.put(note.origin().name(), note);
+        keep(note);
     }
 
     /**
@@ -182,16 +196,10 @@ public final class TableNotes {
             return true;
         }
         String name = old.origin().name();
-        List<String> columns = store.columns();
         var isReplaced = new AtomicBoolean();
         database.transaction(handle -> {
             // This update changes nothing. It locks the row, as SELECT FOR UPDATE does in some databases.
-            handle.execute(
-                    dialect.update(store.table(), columns.subList(0, 3), columns.subList(3, 4)),
-                    0L,
-                    owner,
-                    key(name),
-                    NO_PARTITION);
+            update(handle, store, name, OFFSET, 0L);
             isReplaced.set(read(handle, store, name).equals(Optional.of(old)));
             if (isReplaced.get()) {
                 write(handle, store, note);
@@ -199,7 +207,7 @@ public final class TableNotes {
             }
         });
         if (isReplaced.get()) {
-            own.put(name, note);
+            keep(note);
         } else {
             reload();
         }
@@ -208,23 +216,22 @@ public final class TableNotes {
 
     private void write(Handle handle, Store store, TableNote note) {
         String text = RecordJson.write(note);
-        String key = key(note.origin().name());
-        List<String> columns = store.columns();
-        if (handle.execute(
-                        dialect.update(store.table(), columns.subList(0, 3), columns.subList(4, 5)),
-                        text,
-                        owner,
-                        key,
-                        NO_PARTITION)
-                == 0) {
-            handle.execute(dialect.insert(store.table(), columns), owner, key, NO_PARTITION, 0L, text);
+        String name = note.origin().name();
+        if (update(handle, store, name, TEXT, text) == 0) {
+            handle.execute(dialect.insert(store.table(), store.columns()), owner, key(name), NO_PARTITION, 0L, text);
         }
+    }
+
+    private int update(Handle handle, Store store, String name, int column, Object value) {
+        List<String> columns = store.columns();
+        String update = dialect.update(store.table(), columns.subList(0, OFFSET), List.of(columns.get(column)));
+        return handle.execute(update, value, owner, key(name), NO_PARTITION);
     }
 
     void remove(TableNote note) {
         if (store != null) {
             database.transaction(handle -> handle.execute(
-                    dialect.delete(store.table(), store.columns().subList(0, 3)),
+                    dialect.delete(store.table(), store.columns().subList(0, OFFSET)),
                     owner,
                     key(note.origin().name()),
                     NO_PARTITION));

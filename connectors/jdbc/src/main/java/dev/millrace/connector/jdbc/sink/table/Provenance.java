@@ -1,0 +1,61 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.table.ColumnDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The origin of the records for one table.
+ *
+ * @param wanted the table by the settings alone
+ * @param topic before any transform
+ * @param defined null unless the records come from their source's own topic, with its definitions
+ * @param own the sink's engine if the SQL of those definitions counts; else null
+ */
+public record Provenance(
+        TableName wanted,
+        String topic,
+        @Nullable DefinedTable defined,
+        @Nullable Engine own) {
+
+    /** Returns the source's columns; none without definitions. */
+    public Map<String, ColumnDefinition> columns() {
+        return defined == null ? Map.of() : defined.columns();
+    }
+
+    /** Returns a column whose SQL counts, with all of its type that a later definition may widen; else null. */
+    public @Nullable ColumnDefinition ownColumn(String name) {
+        ColumnDefinition column = columns().get(name);
+        return column == null || own == null || defined == null
+                ? null
+                : column.withType(own.wholeType(column, defined.table().options()));
+    }
+
+    /** @param setting spells the table of a topic */
+    TableNote.Origin origin(UnaryOperator<String> setting) {
+        String schema = defined == null ? "" : defined.table().schema();
+        String table = defined == null ? "" : defined.table().name();
+        return new TableNote.Origin(wanted.toString(), topic, setting.apply(topic), schema, table);
+    }
+
+    /** Returns the note on a column that the sink makes with a type. */
+    TableNote.MadeColumn made(String name, String type) {
+        ColumnDefinition ofAnyEngine = columns().get(name);
+        ColumnDefinition column = ownColumn(name);
+        String followed = ofAnyEngine == null ? "" : ChangedColumns.followed(ofAnyEngine, column != null);
+        return new TableNote.MadeColumn(name, type, column == null ? "" : column.type(), followed);
+    }
+
+    List<TableNote.Last> sequences() {
+        return columns().values().stream()
+                .flatMap(column -> Stream.ofNullable(column.sequence())
+                        .map(sequence -> new TableNote.Last(column.name(), sequence.last())))
+                .toList();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.millrace.connector.jdbc.sink.table;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.database.TableHeader;
+import dev.millrace.connector.jdbc.definition.Engine;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.DefinedTable;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Term;
+import dev.millrace.rows.table.TableDefinition;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the schema and the name of a described table, and lets the table follow its source to others. Task's thread only. */
+public final class TablePlaces {
+
+    private final Statements statements;
+    private final Engine engine;
+    private final TableNotes notes;
+    private final DescribedTables.Rules rules;
+    private final Set<String> topicsBegun;
+    private final Set<TableName> present = new HashSet<>();
+    private final Set<TableName> warned = new HashSet<>();
+
+    TablePlaces(Statements statements, TableNotes notes, DescribedTables.Rules rules, Set<String> topicsBegun) {
+        this.statements = statements;
+        this.engine = statements.engine();
+        this.notes = notes;
+        this.rules = rules;
+        this.topicsBegun = topicsBegun;
+    }
+
+    void forget() {
+        present.clear();
+    }
+
+    /** Returns the table of some records. A copy stays where it has begun. */
+    public TableName place(Provenance from) {
+        TableName wanted = from.wanted();
+        DefinedTable defined = from.defined();
+        TableNote note = notes.of(from.wanted());
+        boolean isNamesake = note != null && defined != null && note.isOfNamesake(defined.table());
+        if (note != null && !isNamesake && (present.contains(note.name()) || statements.find(note.name()) != null)) {
+            present.add(note.name());
+            return note.name();
+        }
+        if (defined == null) {
+            return wanted;
+        }
+        TableName ofSource = placeOf(defined.table(), wanted);
+        if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
+            return wanted;
+        }
+        Catalog.Table usual = statements.find(wanted);
+        boolean isBegun = topicsBegun.contains(from.topic());
+        if (usual == null || isOfNamesake(usual, defined.table()) || (!isBegun && statements.find(ofSource) != null)) {
+            return ofSource;
+        }
+        if (!isBegun && note == null && warned.add(wanted)) {
+            Code.TABLE_MISMATCH.warn(
+                    "The rows of {} go to the existing table {}; to keep their schema, create that table in it.",
+                    Term.table(from.topic()).as(ofSource.toString()),
+                    usual.name());
+        }
+        return wanted;
+    }
+
+    private boolean isOfNamesake(Catalog.@Nullable Table table, TableDefinition source) {
+        return table != null
+                && notes.all().anyMatch(note -> note.name().equals(table.name()) && note.isOfNamesake(source));
+    }
+
+    /**
+     * Returns the work that renames the sink's own table after the source that has taken over its topic; null if it needs none. That source's name
+     * has another letter case, or another schema. A mirror's topic has only the differences, so they must meet the former rows.
+     *
+     * @param placed the result of {@link #place}
+     */
+    public @Nullable Runnable succession(Provenance from, TableName placed, boolean isMirrored) {
+        DefinedTable defined = from.defined();
+        TableNote note = defined == null ? null : notes.of(from.wanted());
+        if (defined == null || note == null || note.made() == null || !rules.separatesKeys()) {
+            return null;
+        }
+        // A task may have died after the move.
+        boolean moves = isMirrored
+                && note.isOfNamesake(defined.table())
+                && (statements.find(placed) == null || statements.find(note.name()) == null);
+        if (!moves && !note.isRespelledAs(defined.table())) {
+            return null;
+        }
+        return () -> {
+            // If the database refuses a statement, the table goes on under its name.
+            String schema = placed.parts().size() > 1 ? placed.parts().get(0) : engine.usualSchema();
+            if (!moves) {
+                statements.attempt(
+                        statements.renaming(note.name(), defined.table().name()));
+            } else if (schema != null && statements.createSchema(schema)) {
+                statements.attempt(
+                        "ALTER TABLE " + statements.quote(note.name()) + " SET SCHEMA " + statements.quote(schema));
+            }
+            Catalog.Table table = statements.find(placed);
+            notes.put(note.with(from.origin(rules.setting()), table == null ? note.name() : table.name()));
+        };
+    }
+
+    private @Nullable TableName placeOf(TableDefinition source, TableName wanted) {
+        String usual = engine.usualSchema();
+        if (usual == null || !rules.keepsSchemas() || wanted.parts().size() > 1) {
+            return null;
+        }
+        String schema = source.schema().isEmpty() ? usual : source.schema();
+        boolean hasSchema = Stream.of("", TableHeader.hashSuffix(source.name()))
+                .map(suffix -> TableHeader.plain(schema + "." + source.name() + suffix))
+                .anyMatch(TableHeader.plain(wanted.table())::equalsIgnoreCase);
+        if (source.schema().isEmpty()) {
+            return hasSchema ? TableName.in(null, source.name()) : null;
+        }
+        boolean isSourceItself = statements.database().call(engine::databaseId).equals(source.database());
+        return (hasSchema || wanted.table().equalsIgnoreCase(source.name())) && !isSourceItself
+                ? TableName.in(schema, source.name())
+                : null;
+    }
+}
