@@ -30,7 +30,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.connect.data.Schema;
-import org.jspecify.annotations.Nullable;
 
 /** The settings of the sink, typed and checked against each other. Immutable. */
 public final class JdbcSinkConfig {
@@ -131,15 +130,17 @@ public final class JdbcSinkConfig {
                 connection.zone());
     }
 
-    /** Returns null unless the sink works from descriptions. */
-    DescribedTables.@Nullable Rules descriptionRules() {
-        if (!settings.getBoolean(SinkSettings.TABLE_DESCRIPTION)) {
-            return null;
-        }
+    boolean usesDescriptions() {
+        return settings.getBoolean(SinkSettings.TABLE_DESCRIPTION);
+    }
+
+    DescribedTables.Rules descriptionRules() {
         TableNames names = rules.tables();
         boolean namesSchema = dialect().namesSchema(settings.getString(ConnectionConfig.URL));
         // SQLite's own types only fit values that are read as it stores them.
         return new DescribedTables.Rules(
+                usesDescriptions(),
+                usesDescriptions() && tableRules().evolves(),
                 names.format().equals("${topic}") && names.mapping().isEmpty() && !namesSchema,
                 !tableRules().foldsNames()
                         && (!dialect().mixesTypes() || rules.fields().mixesTypes()),
@@ -287,8 +288,6 @@ public final class JdbcSinkConfig {
     /** Returns the rows of records. The caller closes it. */
     public RowIdentity rowIdentity() {
         return new RowIdentity(
-                rules,
-                () -> Database.connect(connection()),
-                database -> new Tables(database, tableRules(), null, Set.of()));
+                rules, () -> Database.connect(connection()), tableRules().types());
     }
 }

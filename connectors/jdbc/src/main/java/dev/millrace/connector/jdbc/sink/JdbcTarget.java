@@ -118,7 +118,6 @@ public final class JdbcTarget implements SinkTarget {
             Target target = open.rows().target(table);
             DescribedTables own = TargetCheck.described(config, open.database());
             if (target == null
-                    || own == null
                     || new ForeignValues(open.database(), target.table())
                             .find(List.of())
                             .isPresent()) {

@@ -75,7 +75,7 @@ public final class Sink implements TableWriter {
     private final Partitions partitions;
     private final SinkWriter writer;
     private final WriteBehind behind;
-    private final @Nullable DescribedTables described;
+    private final DescribedTables described;
 
     /** The topics whose first partition this task has. It looks after their tables. */
     private final Set<String> ownTopics = new HashSet<>();
@@ -108,13 +108,8 @@ public final class Sink implements TableWriter {
         this.checkedMs = clockMs.getAsLong();
     }
 
-    /** Returns null unless the sink works from descriptions. */
-    static @Nullable DescribedTables describedTables(
-            JdbcSinkConfig config, Database database, @Nullable SinkOffsets offsets) {
-        DescribedTables.Rules rules = config.descriptionRules();
-        if (rules == null) {
-            return null;
-        }
+    static DescribedTables describedTables(JdbcSinkConfig config, Database database, @Nullable SinkOffsets stored) {
+        SinkOffsets offsets = config.usesDescriptions() ? stored : null;
         TableNotes notes = new TableNotes(database, offsets == null ? null : offsets.notesStore(), config.connector());
         Set<String> begun = new HashSet<>();
         if (offsets != null) {
@@ -123,7 +118,7 @@ public final class Sink implements TableWriter {
                 notes.reload();
             });
         }
-        return new DescribedTables(database, config.dialect().engine(), notes, rules, begun);
+        return new DescribedTables(database, notes, config.descriptionRules(), begun);
     }
 
     /**
@@ -169,7 +164,7 @@ public final class Sink implements TableWriter {
         Set<String> topics = assigned.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         ownTopics.addAll(topicsOfFirst(assigned));
         database.attempt(FAILED, () -> {
-            if (described != null && offsets != null) {
+            if (offsets != null) {
                 described.renewIds();
                 described.emptied().find(topics, topic -> offsets.hasMark(topic, topicIds.get(topic)), offsets::rewind);
             }
@@ -217,9 +212,7 @@ public final class Sink implements TableWriter {
         long startMs = clockMs.getAsLong();
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
         batch.replaceAll(KeylessRows::withoutKey);
-        if (described != null) {
-            described.completion().onRecords(batch.size());
-        }
+        described.completion().onRecords(batch.size());
         if (!checks && behind.offer(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);
@@ -240,7 +233,7 @@ public final class Sink implements TableWriter {
         } finally {
             database.contact().onCallEnd();
         }
-        if (!waiting.isEmpty() || offsets != null || described != null) {
+        if (!waiting.isEmpty() || offsets != null || config.usesDescriptions()) {
             // Kafka's worker calls an idle task once a minute.
             context.timeout(waiting.isEmpty() ? CHECK_INTERVAL_MS : WAITING_INTERVAL_MS);
         }
@@ -253,9 +246,7 @@ public final class Sink implements TableWriter {
         write(List.of());
         partitions.onEndOfInput();
         try {
-            if (described != null) {
-                described.completion().onEndOfInput(ownTopics);
-            }
+            described.completion().onEndOfInput(ownTopics);
         } catch (JdbiException e) {
             throw retry(e, 0);
         } finally {
@@ -273,7 +264,7 @@ public final class Sink implements TableWriter {
         behind.close();
         waiting.close();
         try (database) {
-            if (described != null && failures == 0) {
+            if (failures == 0) {
                 described.completion().onStop();
             }
         } catch (JdbiException e) {
@@ -300,9 +291,7 @@ public final class Sink implements TableWriter {
     private void check() {
         try {
             partitions.reload();
-            if (described != null) {
-                described.completion().onCheck(clockMs.getAsLong(), ownTopics);
-            }
+            described.completion().onCheck(clockMs.getAsLong(), ownTopics);
             database.contact().onSuccess(this);
         } catch (JdbiException e) {
             if (!database.isTransient(e)) {

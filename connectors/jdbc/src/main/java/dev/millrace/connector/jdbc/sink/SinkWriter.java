@@ -330,7 +330,7 @@ final class SinkWriter implements WaitingWriter {
 
     private void suspendFor(SinkRow row, Refusal refusal) {
         if (refusal.kind().isOfConstraint()
-                && tables.suspendConstraints(row.target().table())) {
+                && tables.described().suspendConstraints(row.target().table())) {
             throw new TablesChangedException();
         }
     }

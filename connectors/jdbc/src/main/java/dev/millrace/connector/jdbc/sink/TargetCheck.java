@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Validates the sink's settings. It connects only with {@code connection.validate}, and changes nothing in the database. */
 public final class TargetCheck {
@@ -59,7 +58,7 @@ public final class TargetCheck {
         return new Tables(database, config.tableRules(), described(config, database), Set.of());
     }
 
-    static @Nullable DescribedTables described(JdbcSinkConfig config, Database database) {
+    static DescribedTables described(JdbcSinkConfig config, Database database) {
         SinkOffsets offsets = new SinkOffsets(database, config);
         return Sink.describedTables(config, database, config.exactlyOnce() && offsets.findTable() ? offsets : null);
     }

@@ -33,9 +33,9 @@ public final class Alterations {
     private final Database database;
     private final Dialect dialect;
     private final Tables.Rules rules;
-    private final @Nullable DescribedTables described;
+    private final DescribedTables described;
 
-    Alterations(Tables tables, Database database, Tables.Rules rules, @Nullable DescribedTables described) {
+    Alterations(Tables tables, Database database, Tables.Rules rules, DescribedTables described) {
         this.tables = tables;
         this.database = database;
         this.dialect = database.dialect();
@@ -130,11 +130,8 @@ public final class Alterations {
                 name,
                 Printable.line(ordered.stream().map(Column::name).toList().toString()));
         Runnable plain = () -> database.define(sql, () -> tables.find(shape.table()) != null);
-        if (described == null) {
-            plain.run();
-        } else {
-            described.create(tables.provenance(shape.record()), new NewTable(name, ordered, keys), plain);
-        }
+
+        described.create(tables.provenance(shape.record()), new NewTable(name, ordered, keys), plain);
         Catalog.Table table = tables.find(shape.table());
         if (table == null) {
             throw Code.MISSING_TABLE.error("table {} was created and can't be found; see {table.name.format}", name);
@@ -169,11 +166,8 @@ public final class Alterations {
             Runnable plain = () -> database.define(sql, () -> tables.read(shape.table())
                     .filter(changed -> changed.column(real.name()) != null)
                     .isPresent());
-            if (described == null) {
-                plain.run();
-            } else {
-                described.addColumn(tables.provenance(shape.record()), table.name(), real, plain);
-            }
+
+            described.addColumn(tables.provenance(shape.record()), table.name(), real, plain);
         }
         tables.forget(shape.table());
     }

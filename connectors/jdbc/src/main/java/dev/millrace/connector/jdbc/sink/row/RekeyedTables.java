@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink.row;
 
 import dev.millrace.connector.jdbc.database.Catalog;
-import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.HeaderText;
 import dev.millrace.rows.connect.Mirror;
@@ -46,10 +45,11 @@ public final class RekeyedTables {
 
     private void clear(TableName name, SinkRecord record) {
         Catalog.Table table = tables.find(name);
-        DescribedTables described = tables.separatesKeys() && tables.isMirrored(record) ? tables.growing() : null;
+        boolean follows = tables.separatesKeys() && tables.isMirrored(record);
         if (table != null
-                && !(described != null
-                        && described.setAside(table.name(), record.originalTopic(), "its source has another key"))
+                && !(follows
+                        && tables.described()
+                                .setAside(table.name(), record.originalTopic(), "its source has another key"))
                 && !tables.isEmpty(record)) {
             throw new ConnectException("the source of table " + table.name()
                     + " has another key, and sends all rows again; empty the table, and give it that key");

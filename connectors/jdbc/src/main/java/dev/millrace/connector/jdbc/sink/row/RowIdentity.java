@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,14 +24,14 @@ public final class RowIdentity implements Function<SinkRecord, @Nullable Object>
 
     private final RowRules rules;
     private final Supplier<Database> connect;
-    private final Function<Database, Tables> catalog;
+    private final Set<String> tableTypes;
     private final Map<TableName, Optional<Catalog.Table>> found = new HashMap<>();
     private @Nullable Database database;
 
-    public RowIdentity(RowRules rules, Supplier<Database> connect, Function<Database, Tables> catalog) {
+    public RowIdentity(RowRules rules, Supplier<Database> connect, Set<String> tableTypes) {
         this.rules = rules;
         this.connect = connect;
-        this.catalog = catalog;
+        this.tableTypes = tableTypes;
     }
 
     /** Returns null for a record that is only inserted, or lacks its key. */
@@ -78,8 +79,7 @@ public final class RowIdentity implements Function<SinkRecord, @Nullable Object>
             }
             Database open = database;
             return found.computeIfAbsent(
-                            table,
-                            any -> Optional.ofNullable(catalog.apply(open).find(table)))
+                            table, any -> Optional.ofNullable(open.catalog().find(table, tableTypes)))
                     .orElse(null);
         } catch (RuntimeException e) {
             throw new RetriableException("the primary key of table " + table + " can't be read: " + e.getMessage(), e);

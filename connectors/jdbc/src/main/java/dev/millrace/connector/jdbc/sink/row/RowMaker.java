@@ -4,7 +4,6 @@ import dev.millrace.connector.jdbc.database.TableHeader;
 import dev.millrace.connector.jdbc.dialect.SqlTypes;
 import dev.millrace.connector.jdbc.sink.row.Shape.Input;
 import dev.millrace.connector.jdbc.sink.table.ColumnGrowth;
-import dev.millrace.connector.jdbc.sink.table.DescribedTables;
 import dev.millrace.connector.jdbc.sink.table.Provenance;
 import dev.millrace.connector.jdbc.sql.Column;
 import dev.millrace.connector.jdbc.sql.TableColumn;
@@ -71,6 +70,7 @@ public final class RowMaker {
 
     private final RowRules rules;
     private final Tables tables;
+    private final ColumnGrowth growth;
     private final Shapes shapes;
     private final RowIds ids;
     private final ColumnValues columnValues;
@@ -86,6 +86,7 @@ public final class RowMaker {
     public RowMaker(RowRules rules, Tables tables, SqlTypes types) {
         this.rules = rules;
         this.tables = tables;
+        this.growth = tables.described().growth();
         this.shapes = new Shapes(rules, tables);
         this.ids = new RowIds(rules, tables, shapes);
         this.columnValues = new ColumnValues(types, rules);
@@ -143,9 +144,9 @@ public final class RowMaker {
                 throw RowException.of(
                         "the record deletes a row of table {}; set {delete.enabled=true}", target.table());
             }
-            DescribedTables described = tables.growing();
-            if (described != null && target.keys() == 0) {
-                described.searchIndexes().onDelete(target.table(), target.columns(), values);
+
+            if (target.keys() == 0) {
+                tables.described().searchIndexes().onDelete(target.table(), target.columns(), values);
             }
             return new SinkRow(
                     SinkRow.Action.DELETE,
@@ -230,12 +231,8 @@ public final class RowMaker {
             }
             return value;
         } catch (ValueException e) {
-            DescribedTables described = tables.growing();
-            String obstacle = described == null
-                    ? ""
-                    : described
-                            .growth()
-                            .obstacle(target.table(), target.columns().get(index));
+
+            String obstacle = growth.obstacle(target.table(), target.columns().get(index));
             throw new RowException(Text.of(place(target, index), " ", e.typedReason(), obstacle), true);
         }
     }
@@ -278,8 +275,8 @@ public final class RowMaker {
 
     /** Widens a column that is too narrow for a refused record, or splits it. Returns whether the record is to be made again. */
     public boolean grow(SinkRecord given) {
-        DescribedTables described = tables.growing();
-        if (described == null || given.value() == null) {
+
+        if (!growth.isOn() || given.value() == null) {
             return false;
         }
         try {
@@ -295,10 +292,7 @@ public final class RowMaker {
                 }
             }
             for (int i = 0; i < mapping.inputs().size(); i++) {
-                if (tables.mayGrow(
-                                mapping.target().table(),
-                                mapping.target().columns().get(i))
-                        && grow(described.growth(), record, mapping, i)) {
+                if (growth.mayGrow(target.table(), target.columns().get(i)) && grow(record, mapping, i)) {
                     return true;
                 }
             }
@@ -308,7 +302,7 @@ public final class RowMaker {
         return false;
     }
 
-    private boolean grow(ColumnGrowth growth, SinkRecord record, Mapping mapping, int index) throws ValueException {
+    private boolean grow(SinkRecord record, Mapping mapping, int index) throws ValueException {
         Input input = mapping.inputs().get(index);
         TableColumn column = mapping.target().columns().get(index);
         Object given = input.source().value(record);
@@ -376,7 +370,7 @@ public final class RowMaker {
     private Mapping mapping(Shape shape, boolean deletes) throws RowException {
         Target all = tables.target(shape);
         if (deletes) {
-            tables.beforeDeletes(all.table());
+            tables.described().beforeDeletes(all.table());
         }
         List<TableColumn> columns = new ArrayList<>();
         List<Input> inputs = new ArrayList<>();
@@ -406,7 +400,7 @@ public final class RowMaker {
             Input input = inputs.get(i);
             behind.set(
                     i,
-                    tables.isBehind(
+                    growth.isBehind(
                             target.table(),
                             columns.get(i),
                             input.schema() == null ? null : input.column().type(),

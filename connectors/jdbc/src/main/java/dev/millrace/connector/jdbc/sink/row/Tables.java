@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +57,7 @@ public final class Tables {
     private final Database database;
     private final Dialect dialect;
     private final Rules rules;
-    private final @Nullable DescribedTables described;
+    private final DescribedTables described;
     private final Set<?> mirroredTopics;
     private final Map<TableName, Catalog.Table> existing = new HashMap<>();
 
@@ -68,11 +67,8 @@ public final class Tables {
     /** A table that counts as missing for a moment. */
     private @Nullable TableName hidden;
 
-    /**
-     * @param described null unless the sink works from descriptions
-     * @param mirroredTopics see {@link dev.millrace.rows.contract.TableSinkContext#requestWholeTransactions}
-     */
-    public Tables(Database database, Rules rules, @Nullable DescribedTables described, Set<?> mirroredTopics) {
+    /** @param mirroredTopics the topics with the changes of a mirror */
+    public Tables(Database database, Rules rules, DescribedTables described, Set<?> mirroredTopics) {
         this.mirroredTopics = mirroredTopics;
         this.database = database;
         this.dialect = database.dialect();
@@ -91,21 +87,16 @@ public final class Tables {
 
     /** Returns the table of a record. */
     public TableName of(SinkRecord record) throws RowException {
-        return described == null ? rules.names().of(record) : described.places().place(provenance(record));
+        return described.places().place(provenance(record));
     }
 
-    /** Returns the growth of columns; null if they stay as they are. */
-    @Nullable
-    DescribedTables growing() {
-        return rules.evolves() ? described : null;
+    public DescribedTables described() {
+        return described;
     }
 
     Provenance provenance(SinkRecord record) throws RowException {
-        TableName wanted = rules.names().of(record);
         try {
-            return described == null
-                    ? new Provenance(wanted, record.originalTopic(), null, null)
-                    : described.provenance(wanted, record);
+            return described.provenance(rules.names().of(record), record);
         } catch (ValueException e) {
             throw new RowException("the record " + e.reason());
         }
@@ -115,19 +106,13 @@ public final class Tables {
         return database.terms();
     }
 
-    boolean isBehind(TableName table, TableColumn column, @Nullable Schema field, @Nullable ColumnDefinition ofSource) {
-        return rules.evolves() && described != null && described.growth().isBehind(table, column, field, ofSource);
-    }
-
     boolean mayGrow(TableName table, TableColumn column) {
-        return rules.evolves() && described != null && described.growth().mayGrow(table, column);
+        return described.growth().mayGrow(table, column);
     }
 
     /** Returns whether a sink has made a column, and no other sink may fill it. */
     boolean isOwn(TableName table, TableColumn column) {
-        return described != null
-                && mayGrow(table, column)
-                && !described.growth().isShared(table);
+        return mayGrow(table, column) && !described.growth().isShared(table);
     }
 
     List<String> orderedPrimaryKey(Catalog.Table table) {
@@ -136,25 +121,22 @@ public final class Tables {
 
     /** Returns whether {@link #separateKey} works for the tables that this sink creates. */
     boolean separatesKeys() {
-        return rules.creates() && rules.evolves() && described != null && described.separatesKeys();
+        return rules.creates() && described.separatesKeys();
     }
 
     /** Returns whether a table would follow any change of a mirror's columns and key. */
     boolean followsMirror(TableName table, SinkRecord record) {
-        return described != null && separatesKeys() && described.isMadeFor(table, record.originalTopic());
+        return separatesKeys() && described.isMadeFor(table, record.originalTopic());
     }
 
     /** Returns whether a table would be made again for a record that it does not fit. */
     boolean isCleared(TableName table, SinkRecord record) {
-        return described != null && separatesKeys() && described.isCleared(table, record.originalTopic());
+        return separatesKeys() && described.isCleared(table, record.originalTopic());
     }
 
     /** Fits the cleared table to a topic's first record. Other types alone leave it in place, with the user's indexes, grants and views. */
     void renewIfOutdated(SinkRecord record, Shapes shapes) throws RowException {
-        if (described == null
-                || record.value() == null
-                || record.valueSchema() == null
-                || record.value() instanceof Map) {
+        if (record.value() == null || record.valueSchema() == null || record.value() instanceof Map) {
             return;
         }
         TableName wanted = of(record);
@@ -186,23 +168,12 @@ public final class Tables {
     boolean separateKey(Target target, TableColumn shared, KeyPart part) {
         String name = alterations()
                 .created(KeyColumns.ownName(part, target.definition().columns().keySet()));
-        return described != null && described.separation().begin(target.definition(), shared, name);
-    }
-
-    void beforeDeletes(TableName table) {
-        if (described != null) {
-            described.beforeDeletes(table);
-        }
-    }
-
-    /** Returns whether it has dropped constraints of its own that may have refused a row. They come back after the load. */
-    public boolean suspendConstraints(TableName table) {
-        return described != null && described.suspendConstraints(table);
+        return described.separation().begin(target.definition(), shared, name);
     }
 
     /** Returns whether a table's columns may lose their NOT NULL. */
     boolean relaxes(TableName table) {
-        return rules.evolves() && (described == null || !described.isPrepared(table));
+        return rules.evolves() && !described.isPrepared(table);
     }
 
     /** Returns a shape whose fields each have a column of their own. */
@@ -227,17 +198,12 @@ public final class Tables {
         SinkRecord record = shape.record();
         Provenance from = provenance(record);
         try {
-            if (described != null) {
-                require(described.places().succession(from, shape.table(), isMirrored(record)));
-            }
+            require(described.places().succession(from, shape.table(), isMirrored(record)));
             Catalog.Table found = find(shape.table());
             Catalog.Table table = found == null ? alterations().create(shape) : found;
             onUsed(table, record);
-            if (described != null) {
-                described.onFound(from, record, table, isMirrored(record));
-            }
-            ChangedColumns changes =
-                    described != null && separatesKeys() && isMirrored(record) ? described.changedColumns() : null;
+            described.onFound(from, record, table, isMirrored(record));
+            ChangedColumns changes = separatesKeys() && isMirrored(record) ? described.changedColumns() : null;
             String key = changes == null ? null : KeyColumn.of(shape.record());
             if (changes != null && key != null) {
                 require(changes.renamingOfKey(table, key, shape.order()));
@@ -301,8 +267,7 @@ public final class Tables {
             return false;
         }
         var indexes = new KeyIndexes(database);
-        if (described != null
-                && described.isMadeFor(target.table(), shape.record().originalTopic())) {
+        if (described.isMadeFor(target.table(), shape.record().originalTopic())) {
             indexes.create(target.definition(), shape.groups()); // A task may have died before it.
         }
         return !indexes.isUnique(target.definition(), target.identity());
@@ -354,9 +319,7 @@ public final class Tables {
 
     void forget() {
         existing.clear();
-        if (described != null) {
-            described.forget();
-        }
+        described.forget();
     }
 
     /** Reads the known tables again. Returns whether one has changed, so that nothing known about them is valid. */

@@ -58,6 +58,7 @@ public final class ColumnGrowth {
     private final Engine engine;
     private final TableNotes notes;
     private final GrownTypes types;
+    private final boolean isOn;
     private final Map<TableName, List<TableNote>> makers = new HashMap<>();
 
     /** The tables and columns that could not grow. */
@@ -68,7 +69,8 @@ public final class ColumnGrowth {
     /** The database's reasons, by table and column. */
     private final Map<List<Object>, String> refusals = new HashMap<>();
 
-    ColumnGrowth(Statements statements, TableNotes notes) {
+    ColumnGrowth(Statements statements, TableNotes notes, boolean isOn) {
+        this.isOn = isOn;
         this.statements = statements;
         this.engine = statements.engine();
         this.notes = notes;
@@ -77,6 +79,10 @@ public final class ColumnGrowth {
 
     void forget() {
         makers.clear();
+    }
+
+    public boolean isOn() {
+        return isOn;
     }
 
     /** Returns the note of a connector that has made a table; null without one. */
@@ -113,7 +119,7 @@ public final class ColumnGrowth {
     }
 
     public boolean mayGrow(TableName table, TableColumn column) {
-        return !fixed.contains(List.of(table, column.name())) && made(table, column) != null;
+        return isOn && !fixed.contains(List.of(table, column.name())) && made(table, column) != null;
     }
 
     /**
@@ -194,7 +200,7 @@ public final class ColumnGrowth {
     /** Widens a column if that helps. Returns whether the row is to be made again. */
     public boolean grow(TableName table, Need need, List<Column> keys) {
         TableColumn column = need.column();
-        MadeColumn made = fixed.contains(List.of(table, column.name())) ? null : made(table, column);
+        MadeColumn made = mayGrow(table, column) ? made(table, column) : null;
         if (made == null) {
             return false;
         }

@@ -31,6 +31,8 @@ public final class DescribedTables {
     /**
      * The settings.
      *
+     * @param isOn whether the sink works from descriptions. If not, it keeps no notes, so no table counts as its own
+     * @param grows whether the columns that the sink has made may change
      * @param keepsSchemas whether a table that is named like its source goes to that source's schema
      * @param keepsSql whether a definition of the same engine counts with its own SQL
      * @param keepsConstraints whether a table has one row for each row of its source
@@ -38,6 +40,8 @@ public final class DescribedTables {
      * @param setting spells the table of an original topic
      */
     public record Rules(
+            boolean isOn,
+            boolean grows,
             boolean keepsSchemas,
             boolean keepsSql,
             boolean keepsConstraints,
@@ -56,15 +60,15 @@ public final class DescribedTables {
     private final Map<TableName, List<String>> formerGrants = new HashMap<>();
 
     /** @param topicsBegun those that the connector has written before this task began */
-    public DescribedTables(Database database, Engine engine, TableNotes notes, Rules rules, Set<String> topicsBegun) {
+    public DescribedTables(Database database, TableNotes notes, Rules rules, Set<String> topicsBegun) {
+        this.engine = database.dialect().engine();
         this.statements = new Statements(database, engine);
-        this.engine = engine;
         this.notes = notes;
         this.rules = rules;
         this.topicsBegun = topicsBegun;
         this.places = new TablePlaces(statements, notes, rules, topicsBegun);
         this.completion = new Completion(statements, notes);
-        this.growth = new ColumnGrowth(statements, notes);
+        this.growth = new ColumnGrowth(statements, notes, rules.grows());
         this.searchIndexes = new SearchIndexes(statements, growth);
     }
 
@@ -81,13 +85,13 @@ public final class DescribedTables {
         return growth;
     }
 
-    /** Drops the constraints that the sink has given a table. Returns whether there were any. */
+    /** Drops the constraints that the sink has given a table, until the load is over. Returns whether there were any. */
     public boolean suspendConstraints(TableName table) {
         return growth.maker(table) != null && new Suspension(statements, notes).suspend(table);
     }
 
     public boolean separatesKeys() {
-        return rules.separatesKeys();
+        return rules.grows() && rules.separatesKeys();
     }
 
     public ChangedColumns changedColumns() {
@@ -175,7 +179,7 @@ public final class DescribedTables {
 
     /** @param wanted the table by the settings alone */
     public Provenance provenance(TableName wanted, SinkRecord record) throws ValueException {
-        DefinedTable found = DefinedTable.in(record.valueSchema());
+        DefinedTable found = rules.isOn() ? DefinedTable.in(record.valueSchema()) : null;
         DefinedTable defined = found != null && found.table().topic().equals(record.originalTopic()) ? found : null;
         boolean isOwn =
                 defined != null && rules.keepsSql() && defined.table().engine().equals(engine.name());
@@ -193,6 +197,9 @@ public final class DescribedTables {
 
     /** Takes note of a table that exists, before its first row. Only a mirror's topic deletes the rows of a former source. */
     public void onFound(Provenance from, SinkRecord record, Catalog.Table table, boolean isMirrored) {
+        if (!rules.isOn()) {
+            return;
+        }
         DefinedTable defined = from.defined();
         Optional.ofNullable(notes.of(from.wanted())).ifPresent(known -> growth.settle(known.name()));
         TableNote note = notes.of(from.wanted());
@@ -236,7 +243,7 @@ public final class DescribedTables {
     public boolean isPrepared(TableName table) {
         List<TableNote> named = notes.own(table);
         return named.isEmpty()
-                ? topicsBegun.isEmpty() && growth.maker(table) == null
+                ? rules.isOn() && topicsBegun.isEmpty() && growth.maker(table) == null
                 : named.stream().anyMatch(TableNote::prepared);
     }
 
@@ -246,6 +253,10 @@ public final class DescribedTables {
      * @param plain creates it without any definition
      */
     public void create(Provenance from, NewTable table, Runnable plain) {
+        if (!rules.isOn()) {
+            plain.run();
+            return;
+        }
         DefinedTable defined = from.defined();
         TableNote old = notes.of(from.wanted());
         if (old != null && old.filled() && statements.find(old.name()) == null) {
@@ -328,7 +339,7 @@ public final class DescribedTables {
             growth.onMade(note, from.made(column.name(), MadeColumn.ANNOUNCED), types);
         }
         try {
-            if (!separation().finish(table, column.name())
+            if (!(rules.isOn() && separation().finish(table, column.name()))
                     && (definition == null || !addDefined(table, column, definition, from.own() != null))) {
                 plain.run();
             }
