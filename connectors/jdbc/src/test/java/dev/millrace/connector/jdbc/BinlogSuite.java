@@ -244,6 +244,30 @@ abstract class BinlogSuite extends BinlogFixture {
     }
 
     @Test
+    void without_the_process_privilege_a_partitioned_table_goes_by_its_time_of_creation() throws Exception {
+        sql(
+                "alter table t partition by hash (id) partitions 2",
+                "create user plain@'127.0.0.1'",
+                "grant select, replication slave, replication client on *.* to plain@'127.0.0.1'");
+        TableName table = TableName.in(texts("select database()").get(0), "t");
+        String created = texts(
+                        "select concat(create_time) from information_schema.tables where table_schema = database()")
+                .get(0);
+
+        String former = reader(url.replace("user=root", "user=plain"))
+                .begin()
+                .log
+                .versions()
+                .get(table)
+                .definition();
+
+        assertThat(former).endsWith(created);
+        assertThat(begin().log.hasOnlyNewPartitions(table, former::equals))
+                .as("with the privilege")
+                .isTrue();
+    }
+
+    @Test
     void old_rows_are_not_read_with_new_columns_of_the_same_types() throws Exception {
         sql("create table u (id int primary key)");
         BinlogReader reader = begin();

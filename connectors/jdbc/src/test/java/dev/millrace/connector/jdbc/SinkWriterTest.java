@@ -50,6 +50,24 @@ class SinkWriterTest {
     }
 
     @Test
+    void a_refused_creation_is_a_problem_of_its_table() {
+        sink.database.execute("CREATE USER clerk PASSWORD 'c'");
+        JdbcSinkTask task = sink.start(
+                tolerant,
+                "connection.user",
+                "clerk",
+                "connection.password",
+                "c",
+                "exactly.once",
+                "false",
+                "auto.create",
+                "true");
+        assertThatThrownBy(() -> task.put(List.of(order(0, 1))))
+                .extracting(e -> Problem.from(e).subject().name())
+                .isEqualTo("orders");
+    }
+
+    @Test
     void writes_what_comes_before_a_record_without_a_value() {
         JdbcSinkTask task = sink.start(Worker.strict());
         assertThatThrownBy(() -> task.put(

@@ -135,7 +135,6 @@ public final class ConnectionConfig {
     }
 
     private void check(boolean mayBeMissing, Consumer<Database> check, int attempt) {
-
         try (Database database = Database.connect(forCheck())) {
             try {
                 check.accept(database);

@@ -62,7 +62,6 @@ public abstract class Engine {
     /** @param options matches the options of a table that a copy may get */
     protected Engine(Dialect dialect, SqlTokens.Syntax syntax, Pattern options) {
         this.options = options;
-
         this.dialect = dialect;
         this.syntax = syntax;
     }

@@ -40,7 +40,7 @@ public enum FailureKind {
             case "22" -> VALUE;
             case "23502" -> NULL;
             case "23505" -> DUPLICATE_KEY;
-            case "23001", "23503", "23506" -> FOREIGN_KEY;
+            case "23001", "23503" -> FOREIGN_KEY;
             case "28" -> WRONG_LOGIN;
             case "40" -> CONFLICT;
             case "42S02" -> MISSING_TABLE;

@@ -36,6 +36,7 @@ public final class H2Dialect implements Dialect {
     private static final int DATABASE_NOT_FOUND = 90146;
     private static final int ADMIN_RIGHTS_REQUIRED = 90040;
     private static final int NOT_ENOUGH_RIGHTS = 90096;
+    private static final int PARENT_MISSING = 23506;
     private static final int NO_TABLES_AT_ALL = 42104;
     private static final int URL_FORMAT = 90046;
     private static final int IMPLICIT_PATH = 90011;
@@ -227,6 +228,7 @@ public final class H2Dialect implements Dialect {
         int code = failure.getErrorCode();
         return switch (code) {
             case ADMIN_RIGHTS_REQUIRED, NOT_ENOUGH_RIGHTS -> FailureKind.DENIED;
+            case PARENT_MISSING -> FailureKind.FOREIGN_KEY;
             case NO_TABLES_AT_ALL -> FailureKind.MISSING_TABLE;
             default -> TRANSIENT.contains(code) ? FailureKind.TRANSIENT : FailureKind.ofState(failure);
         };
@@ -238,7 +240,6 @@ public final class H2Dialect implements Dialect {
             case DATABASE_ALREADY_OPEN ->
                 "another process has the database of " + shown(url)
                         + " open; stop it, or add ;AUTO_SERVER=TRUE to the URL in both";
-
             case DATABASE_NOT_FOUND ->
                 "there is no database at " + shown(url) + "; correct the URL, or create the database";
             // H2 puts the whole URL into these messages.

@@ -89,6 +89,9 @@ final class SinkWriter implements WaitingWriter {
     private boolean waitingRowsAreStale;
     private int written;
 
+    /** The topic whose table could not be found, created or altered. */
+    private @Nullable String failedTopic;
+
     SinkWriter(
             Database database,
             JdbcSinkConfig config,
@@ -212,7 +215,10 @@ final class SinkWriter implements WaitingWriter {
 
     /** See {@link Transactions#takeFailedTable}. */
     Text takeFailedTable(JdbiException failure) {
-        return transactions.takeFailedTable(failure);
+        Text table = transactions.takeFailedTable(failure);
+        String topic = failedTopic;
+        failedTopic = null;
+        return topic == null ? table : Text.of(Term.table(topic).as(""));
     }
 
     /** Moves the records that come after an alteration to the end of the list, where they are left unwritten. */
@@ -248,6 +254,9 @@ final class SinkWriter implements WaitingWriter {
                     writeHalving(items);
                 }
                 throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
+            } catch (JdbiException e) {
+                failedTopic = record.originalTopic();
+                throw e;
             }
         }
         if (alteration != null) {

@@ -84,7 +84,6 @@ final class MirroredTables {
         if (isFirst && out.offset(PARTITION).isEmpty()) {
             config.tables.requireMatches(inheritance.found());
         }
-
         definitions.onSearch(inheritance);
 
         log.select(inheritance.names());
@@ -103,7 +102,6 @@ final class MirroredTables {
         List<SourceRelation> selected = tableTopics.of(inheritance);
         selectedTopics = selected.stream().map(source -> source.topic().name()).collect(Collectors.toSet());
         Map<TableName, MirroredTable> described = new LinkedHashMap<>();
-
         for (SourceRelation source : selected) {
             QualifiedName name = Objects.requireNonNull(source.table());
             String topic = source.topic().name();

@@ -11,12 +11,10 @@ record RelationRecords(ScanPlanner planner, SourceRelation source, RowReader rea
     /** @param described adds the table's definitions to a schema */
     static RelationRecords of(ScanPlanner planner, SourceRelation source, UnaryOperator<Schema> described) {
         SourceConfig config = planner.config();
-
         // A schema registry would refuse the field of a later column that is NOT NULL.
         boolean relaxes = config.mode == SourceConfig.Mode.AUTO && config.isIncremental();
         boolean enforcesTypes = !config.connection.dialect().mixesTypes();
         boolean readsAsStored = !enforcesTypes && config.getBoolean(SourceSettings.MIXED_TYPES);
-
         RowReader reader = new RowReader(
                 source.subject(),
                 source.table() == null ? null : source.topic().rowName(),

@@ -192,7 +192,6 @@ final class ScanFactory {
             }
             return new BulkScan(cursor, !plan.key().isEmpty(), bulk.intervalMs(), clock);
         }
-
         long intervalMs = config.getLong(SourceSettings.POLL_INTERVAL_MS);
         if (plan.kind() instanceof ScanPlan.ByTimestamp byTimestamp) {
             Watermark watermark = new TimestampWatermark(

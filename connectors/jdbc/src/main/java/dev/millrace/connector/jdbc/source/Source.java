@@ -23,7 +23,6 @@ final class Source {
     private boolean hasBeenRead;
 
     Source(RelationRecords records, List<Scan> scans, Runnable afterFirstRound) {
-
         this.afterFirstRound = afterFirstRound;
         this.records = records;
         this.scans = scans;

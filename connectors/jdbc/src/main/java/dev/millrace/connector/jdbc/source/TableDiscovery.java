@@ -230,7 +230,6 @@ final class TableDiscovery {
             config.tables.requireMatches(found);
         }
         List<QualifiedName> all = config.tables.candidates(found);
-
         List<QualifiedName> selected = inheritance.tables();
         factory.definitions().onSearch(inheritance);
         List<String> missing = config.tables.missing(all);

@@ -160,7 +160,6 @@ public final class SqliteDialect implements Dialect {
         if (code(failure) == CANT_OPEN) {
             return "the file of " + shown(url) + " can't be opened; check its path and its permissions";
         }
-
         return Printable.line(message.replaceFirst("^\\[SQLITE_\\w+] +", ""));
     }
 

@@ -130,7 +130,6 @@ public final class Alterations {
                 name,
                 Printable.line(ordered.stream().map(Column::name).toList().toString()));
         Runnable plain = () -> database.define(sql, () -> tables.find(shape.table()) != null);
-
         described.create(tables.provenance(shape.record()), new NewTable(name, ordered, keys), plain);
         Catalog.Table table = tables.find(shape.table());
         if (table == null) {
@@ -166,7 +165,6 @@ public final class Alterations {
             Runnable plain = () -> database.define(sql, () -> tables.read(shape.table())
                     .filter(changed -> changed.column(real.name()) != null)
                     .isPresent());
-
             described.addColumn(tables.provenance(shape.record()), table.name(), real, plain);
         }
         tables.forget(shape.table());

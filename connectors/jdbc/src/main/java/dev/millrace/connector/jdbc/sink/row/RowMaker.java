@@ -144,7 +144,6 @@ public final class RowMaker {
                 throw RowException.of(
                         "the record deletes a row of table {}; set {delete.enabled=true}", target.table());
             }
-
             if (target.keys() == 0) {
                 tables.described().searchIndexes().onDelete(target.table(), target.columns(), values);
             }
@@ -231,7 +230,6 @@ public final class RowMaker {
             }
             return value;
         } catch (ValueException e) {
-
             String obstacle = growth.obstacle(target.table(), target.columns().get(index));
             throw new RowException(Text.of(place(target, index), " ", e.typedReason(), obstacle), true);
         }
@@ -275,7 +273,6 @@ public final class RowMaker {
 
     /** Widens a column that is too narrow for a refused record, or splits it. Returns whether the record is to be made again. */
     public boolean grow(SinkRecord given) {
-
         if (!growth.isOn() || given.value() == null) {
             return false;
         }

@@ -29,7 +29,6 @@ record ColumnSql(String start, String value, String required, List<Omitted> omit
             Engine engine, boolean own, Column column, ColumnDefinition definition, String plainType, String table) {
         String name = engine.dialect().quote(column.name()) + " ";
         String place = table + "." + column.name();
-
         String required = definition.required() || column.key() ? " NOT NULL" : engine.nullClause(definition.type());
         Map<String, List<Omitted>> types = new LinkedHashMap<>();
         if (own && engine.fragments().isType(definition.type())) {

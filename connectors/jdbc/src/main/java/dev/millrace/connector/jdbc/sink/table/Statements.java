@@ -70,7 +70,6 @@ record Statements(Database database, Engine engine) {
     }
 
     String renaming(TableName table, String from, String to) {
-
         return "ALTER TABLE " + quote(table) + " RENAME COLUMN " + quote(from) + " TO " + quote(to);
     }
 

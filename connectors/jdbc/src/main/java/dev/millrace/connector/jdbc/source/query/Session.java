@@ -114,7 +114,6 @@ public final class Session {
     private <T> T run(int isolation, Work<T> work) {
         return database.call(handle -> {
             Connection connection = handle.getConnection();
-
             dialect.isolate(connection, isolation);
             return dialect.needsTransaction(isolation)
                     ? database.inTransaction(
