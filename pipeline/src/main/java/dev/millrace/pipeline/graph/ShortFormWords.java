@@ -98,7 +98,11 @@ public record ShortFormWords(
             }
             case SET_OFFSETS -> term.as("millrace offsets set " + connector);
             case RENAME -> fileAdvice("give " + origin + " another name");
-            case CORRECT_ROW -> term.as("correct the table, or correct the row and load all again (--fresh)");
+            case CORRECT_ROW ->
+                Text.of(
+                        term.as("correct the table, or correct the row and load all again (--fresh"),
+                        fileAdvice(", or after apply: millrace reload"),
+                        ")");
             case WORDS, REMEDY, AND, QUOTE, LINE, KEY, TABLE, TOPIC, COLUMN, FILE_ADVICE, OPTION_ADVICE -> term;
         };
     }
