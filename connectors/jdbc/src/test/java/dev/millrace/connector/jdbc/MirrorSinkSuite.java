@@ -120,6 +120,19 @@ abstract class MirrorSinkSuite {
     }
 
     @Test
+    void rows_are_updated_in_a_table_with_the_name_that_upserts_give_to_the_new_row() {
+        for (int count : List.of(300, 200, 1)) {
+            IntStream.range(0, count).forEach(id -> put("excluded", id, count));
+            write();
+        }
+        delete("excluded", 299);
+        write();
+
+        assertThat(rows("select v, count(*) from excluded group by v order by v"))
+                .containsExactly("1 1", "200 199", "300 99");
+    }
+
+    @Test
     void the_last_change_of_each_key_decides() {
         Random random = new Random(1);
         Map<Integer, String> expected = new HashMap<>();

@@ -178,7 +178,14 @@ public interface Dialect {
 
     /** Returns a statement that writes a row, and replaces one with the same key. The keys' values come first. */
     default String upsert(TableName table, List<TableColumn> keys, List<TableColumn> others) {
-        return insertRow(table, Stream.concat(keys.stream(), others.stream()).toList()) + onConflict(keys, others);
+        List<TableColumn> columns =
+                Stream.concat(keys.stream(), others.stream()).toList();
+        return insertRow(upsertTarget(table), columns) + onConflict(keys, others);
+    }
+
+    /** Returns the table for an INSERT with {@link #onConflict}. That calls the new row EXCLUDED, so a table of this name needs an alias. */
+    default String upsertTarget(TableName table) {
+        return quote(table) + (table.table().equalsIgnoreCase("excluded") ? " AS millrace_target" : "");
     }
 
     /** Returns the clause that makes an upsert of an INSERT statement. */
@@ -248,10 +255,12 @@ public interface Dialect {
 
     /** Returns an INSERT statement whose values count for identity columns too. */
     default String insertRow(TableName table, List<TableColumn> columns) {
-        if (columns.stream().noneMatch(TableColumn::identity)) {
-            return insert(table, names(columns));
-        }
-        return "INSERT INTO " + quote(table) + " (" + list(names(columns)) + ") OVERRIDING SYSTEM VALUE VALUES ("
+        return insertRow(quote(table), columns);
+    }
+
+    private String insertRow(String table, List<TableColumn> columns) {
+        String overriding = columns.stream().anyMatch(TableColumn::identity) ? " OVERRIDING SYSTEM VALUE" : "";
+        return "INSERT INTO " + table + " (" + list(names(columns)) + ")" + overriding + " VALUES ("
                 + placeholders(columns.size()) + ")";
     }
 

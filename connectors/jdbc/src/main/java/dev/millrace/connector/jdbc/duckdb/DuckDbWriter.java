@@ -37,7 +37,7 @@ final class DuckDbWriter implements BulkWriter.Keyless {
     public boolean write(Connection connection, List<SinkRow> rows) throws SQLException {
         SinkRow.Action action = rows.get(0).action();
         Target target = rows.get(0).target();
-        String table = dialect.quote(target.table());
+        String table = dialect.upsertTarget(target.table());
         String names = " (" + dialect.list(target.names()) + ") ";
         String select = "SELECT " + list(target.columns(), (column, value) -> value) + " FROM millrace_batch";
         switch (action) {

@@ -75,8 +75,8 @@ public final class BulkStatements implements BulkWriter {
                         "DELETE FROM " + name + " WHERE " + columns + " IN (" + select(table, target) + ")",
                         rows);
             default -> {
-                String insert =
-                        "INSERT INTO " + name + " " + columns + " OVERRIDING SYSTEM VALUE " + select(table, target);
+                String insert = "INSERT INTO " + dialect.upsertTarget(target.table()) + " " + columns
+                        + " OVERRIDING SYSTEM VALUE " + select(table, target);
                 String onConflict = dialect.onConflict(target.keyColumns(), target.otherColumns());
                 if (table.takesCopy(target)
                         && filling.getOrDefault(target.table(), false)
