@@ -52,10 +52,11 @@ public final class DuckDbDialect implements Dialect {
 
     private static final long RELEASE_AFTER_MS = 100;
     private static final String LOCKED = "another program has the file $1 open, and DuckDB admits only one; close it";
+    private static final String UNFIT = "(Conversion |Out of Range |.*Exception: (long overflow|Value out of)).*";
     private static final String MEMORY = "DuckDB lacks memory; add a setting such as ;memory_limit=4GB to the URL";
     private static final List<Known> ERRORS = List.of(
             new Known("IO .*Could not set lock on file \"(.*?)\".*", FailureKind.LOCKED_FILE, LOCKED),
-            new Known("(Conversion|Out of Range) .*", FailureKind.VALUE, "a value can't be converted to its type"),
+            new Known(UNFIT, FailureKind.VALUE, "a value can't be converted to its type"),
             new Known("Constraint Error: (Dup|PRIMARY).*", FailureKind.DUPLICATE_KEY, "a unique key has this value"),
             new Known("Constraint Error: Violates.*", FailureKind.FOREIGN_KEY, "the row violates a foreign key"),
             new Known("Constraint Error: NOT NULL.*", FailureKind.NULL, "$0"),

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -56,6 +59,16 @@ class DuckDbUrlTest {
                             .list())
                     .contains("v1.0.0+"));
             assertThatThrownBy(() -> database.define("from '" + other + "'")).hasMessageContaining("disabled");
+        }
+    }
+
+    @Test
+    void a_time_that_overflows_the_vector_of_a_batch_is_the_fault_of_its_row() {
+        for (String error : List.of(
+                "java.lang.ArithmeticException: long overflow",
+                "org.duckdb.DuckDBFunctions$FunctionException: Value out of range for DATE: +9000000-01-01")) {
+            assertThat(new DuckDbDialect().kindOf(new SQLException("Invalid Input Error: " + error)))
+                    .isEqualTo(FailureKind.VALUE);
         }
     }
 
