@@ -35,19 +35,18 @@ public final class DuckDbDialect implements Dialect {
             "6cb8b0e0fc51b2e45aead2d2c1e1fd09dd10267db2966e69aaab0de67319f826",
             "org.duckdb.DuckDBDriver");
 
-    /** DuckDB's own defaults take most of the machine, download extensions, read any file, make files that DuckDB 1 can't open, and spend half of a checkpoint on dictionaries. */
+    /** DuckDB's own defaults take most of the machine, download extensions, read any file, and make files that DuckDB 1 can't open. */
     static final Map<String, String> DEFAULTS = Map.of(
             "memory_limit", "1GB",
             "threads", Integer.toString(Math.min(4, (Runtime.getRuntime().availableProcessors() + 1) / 2)),
             "autoinstall_known_extensions", "false",
             "enable_external_access", "false",
             "storage_compatibility_version", "v1.0.0",
-            "checkpoint_threshold", "128MB",
-            "disabled_compression_methods", "dictionary",
+            "checkpoint_threshold", "32MB",
             "jdbc_stream_results", "true");
 
     private static final String HARMLESS = "(?i)|(memory_limit|threads|access_mode|storage_compatibility_version"
-            + "|checkpoint_threshold|max_temp_directory_size|jdbc_stream_results|disabled_compression_methods)=.*"
+            + "|checkpoint_threshold|max_temp_directory_size|jdbc_stream_results)=.*"
             + "|(autoinstall_known_extensions|enable_external_access)=false";
 
     private static final long RELEASE_AFTER_MS = 100;
@@ -133,6 +132,7 @@ public final class DuckDbDialect implements Dialect {
     @Override
     public List<String> setUp(ZoneId zone, int idleTimeoutMs) {
         String sql = """
+                SET disabled_compression_methods = 'dictionary'; -- Trying it takes half of a checkpoint. A URL can't set this.
                 SET TimeZone = '%s'; SET VARIABLE millrace_check = (SELECT CASE
                   WHEN version() < 'v2' THEN error('the installed driver of DuckDB is too old; remove it, or install version 2')
                   WHEN path IS NULL AND database_name <> 'memory' THEN error('the file is no DuckDB database; correct the path')

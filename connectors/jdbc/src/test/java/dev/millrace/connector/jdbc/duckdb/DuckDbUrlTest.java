@@ -73,6 +73,21 @@ class DuckDbUrlTest {
     }
 
     @Test
+    void a_checkpoint_tries_no_dictionary() {
+        try (Database database = open("shop.duckdb")) {
+            database.define("create table t as select 'state ' || range % 3 as v from range(5000)");
+            database.run(handle -> {
+                handle.execute("checkpoint");
+                assertThat(handle.select("select compression from pragma_storage_info('t')")
+                                .mapTo(String.class)
+                                .list())
+                        .contains("FSST")
+                        .doesNotContain("Dictionary");
+            });
+        }
+    }
+
+    @Test
     void a_missing_file_and_one_of_another_format_are_refused() throws IOException {
         Files.writeString(folder.resolve("orders.csv"), "a,b");
         assertThatThrownBy(() -> open("orders.csv")).hasMessageContaining("is no DuckDB database");
