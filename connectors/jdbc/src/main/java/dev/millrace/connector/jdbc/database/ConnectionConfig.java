@@ -23,6 +23,7 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
+import org.slf4j.LoggerFactory;
 
 /** The settings of the connection, which source and sink share. Immutable. */
 public final class ConnectionConfig {
@@ -147,8 +148,8 @@ public final class ConnectionConfig {
             boolean isLocked =
                     failure != null && dialect.releaseAfterMs(url()) > 0 && problem.code() == Code.UNREACHABLE;
             if (isLocked && !mayBeMissing && attempt < LOCKED_CHECKS_MAX) {
-                if (attempt == 1) {
-                    Code.UNREACHABLE.warn("Waiting: {}", problem);
+                if (attempt == 1) { // A command hides the warnings of a check.
+                    LoggerFactory.getLogger(getClass()).error("The start waits: {}", problem);
                 }
                 check(false, check, attempt + 1);
             } else if (!mayBeMissing || failure == null || !(isLocked || dialect.isYetToBeCreated(failure, url()))) {
