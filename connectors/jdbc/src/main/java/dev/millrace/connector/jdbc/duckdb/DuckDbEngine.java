@@ -106,7 +106,7 @@ final class DuckDbEngine extends Engine {
     @Override
     public String databaseId(Handle handle) {
         String query = "SELECT md5(concat(path)) FROM duckdb_databases() WHERE database_name = current_database()";
-        return handle.select(query).mapTo(String.class).one();
+        return value(handle, query);
     }
 
     @Override
@@ -139,9 +139,7 @@ final class DuckDbEngine extends Engine {
     /** Returns statements that make a table again with other words for a column; empty unless an index or key forbids ALTER TABLE. */
     private Optional<String> rebuild(Handle handle, TableName table, String column, String from, String to) {
         String query = "SELECT sql FROM (FROM duckdb_tables() UNION ALL BY NAME FROM duckdb_indexes())" + OF_TABLE;
-        List<String> made = handle.select(query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table())
-                .mapTo(String.class)
-                .list();
+        List<String> made = texts(handle, query + " ORDER BY index_name NULLS FIRST", table.schema(), table.table());
         if (made.size() < 2 && !primaryKey(handle, table).contains(column)) {
             return Optional.empty();
         }
