@@ -3,11 +3,13 @@ package dev.millrace.connector.jdbc.database;
 import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.Dialects;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.dialect.FileUrl;
 import dev.millrace.connector.jdbc.dialect.Login;
 import dev.millrace.connector.support.SettingException;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
+import java.io.File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -23,7 +25,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jdbi.v3.core.JdbiException;
-import org.slf4j.LoggerFactory;
 
 /** The settings of the connection, which source and sink share. Immutable. */
 public final class ConnectionConfig {
@@ -44,7 +45,6 @@ public final class ConnectionConfig {
     public static final String ALLOW_CODE = "dev.millrace.connector.jdbc.allow.code.in.url";
 
     private static final int LOCK_ATTEMPTS = 15;
-    private static final int LOCKED_CHECKS_MAX = 30; // Within the minute that a worker gives to a check.
     private static final String PREFIX = "connection.";
     private static final Pattern URL_KIND = Pattern.compile("jdbc:\\w+:");
 
@@ -132,11 +132,9 @@ public final class ConnectionConfig {
      * @throws SettingException for the URL, when the database can't be used
      */
     public void check(boolean mayBeMissing, Consumer<Database> check) {
-        check(mayBeMissing, check, 1);
-    }
-
-    private void check(boolean mayBeMissing, Consumer<Database> check, int attempt) {
-        try (Database database = Database.connect(forCheck())) {
+        FileUrl shared = dialect.releaseAfterMs(url()) > 0 ? dialect.fileUrl(url()) : null;
+        boolean waitsForFile = !mayBeMissing && shared != null && new File(shared.file()).exists();
+        try (Database database = Database.connect(waitsForFile ? this : forCheck())) {
             try {
                 check.accept(database);
             } catch (JdbiException e) {
@@ -145,14 +143,8 @@ public final class ConnectionConfig {
         } catch (ConnectException e) {
             SQLException failure = Database.cause(e);
             Problem problem = Problem.from(e);
-            boolean isLocked =
-                    failure != null && dialect.releaseAfterMs(url()) > 0 && problem.code() == Code.UNREACHABLE;
-            if (isLocked && !mayBeMissing && attempt < LOCKED_CHECKS_MAX) {
-                if (attempt == 1) { // A command hides the warnings of a check.
-                    LoggerFactory.getLogger(getClass()).error("The start waits: {}", problem);
-                }
-                check(false, check, attempt + 1);
-            } else if (!mayBeMissing || failure == null || !(isLocked || dialect.isYetToBeCreated(failure, url()))) {
+            boolean isLocked = shared != null && problem.code() == Code.UNREACHABLE;
+            if (!mayBeMissing || failure == null || !(isLocked || dialect.isYetToBeCreated(failure, url()))) {
                 throw new SettingException(URL, problem);
             }
         }

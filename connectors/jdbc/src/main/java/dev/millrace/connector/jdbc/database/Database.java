@@ -137,6 +137,9 @@ public final class Database implements AutoCloseable {
                     throw failed(failed, e);
                 }
                 contact.onRetry(this, problem(failed, e));
+                if (waitsOn && attempt == 1) {
+                    LOG.error("The start waits: {}", explain(e)); // A command hides warnings while it checks.
+                }
                 LOG.info(
                         "database not ready, tries again: attempt={} of={} error={}",
                         attempt,
