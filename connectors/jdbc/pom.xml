@@ -70,7 +70,7 @@
       <artifactId>sqlite-jdbc</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- 80 MB, so it is fetched at its first use. DuckDbUrl pins the same version; other modules test with DuckDB 1. -->
+    <!-- 80 MB, so it is fetched at its first use. DuckDbDialect pins the same version; other modules test with DuckDB 1. -->
     <dependency>
       <groupId>org.duckdb</groupId>
       <artifactId>duckdb_jdbc</artifactId>
