@@ -40,7 +40,7 @@ final class RunCheck {
                 && problem.setting().isEmpty()
                 && Part.isSink(configs.getOrDefault(problem.connector(), Map.of()));
         // The tasks warn of the same facts, and the run shows those.
-        try (var silent = new QuietPlugins()) {
+        try (var silent = new QuietPlugins(console::line)) {
             List<Diagnostic> problems = new ConnectorCheck(
                             worker, plugins, new FoundTables(plugins.ends())::clashes, descriptions::offsetsOf)
                     .beforeRun(configs);

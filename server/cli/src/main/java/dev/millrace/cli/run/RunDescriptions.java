@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
@@ -89,8 +90,9 @@ public final class RunDescriptions implements Descriptions {
     public List<DescribedTopic> of(Request request) {
         WorkerConfig worker = worker(request.config());
         List<DescribedTopic> topics;
+        Consumer<String> waits = System.err::println;
         // The tasks warn of the same facts, and the run shows those.
-        try (var silent = tasksRun ? null : new QuietPlugins()) {
+        try (var silent = tasksRun ? null : new QuietPlugins(waits)) {
             topics = WorkerDescriptions.ask(worker, LocalPlugins.of(worker), request, this::offsetsOf);
             topics = topics.isEmpty() ? lastAnswer(request) : topics;
         } catch (KafkaException e) {

@@ -1,7 +1,10 @@
 package dev.millrace.server.logging;
 
 import dev.millrace.connect.plugin.ExitGuardClassLoader;
+import dev.millrace.connect.secret.KnownSecrets;
+import dev.millrace.rows.contract.problem.WarningListener;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
@@ -10,7 +13,14 @@ public final class QuietPlugins implements AutoCloseable {
 
     private static final AtomicInteger OPEN = new AtomicInteger();
 
-    public QuietPlugins() {
+    /** @param out takes a line for each warning that may pass, since the caller may be waiting for just that */
+    public QuietPlugins(Consumer<String> out) {
+        WarningListener.OF_THREAD.set((warning, log) -> {
+            if (warning.code().isTransient()) {
+                out.accept(warning.hide(KnownSecrets.OF_PROCESS::hide).toString());
+            }
+            log.warn("{}", warning);
+        });
         OPEN.incrementAndGet();
     }
 
@@ -23,6 +33,7 @@ public final class QuietPlugins implements AutoCloseable {
 
     @Override
     public void close() {
+        WarningListener.OF_THREAD.remove();
         OPEN.decrementAndGet();
     }
 }

@@ -4,6 +4,7 @@ import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.rows.contract.Contact;
 import dev.millrace.rows.contract.end.Trait;
+import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
 import dev.millrace.rows.contract.problem.Text;
 import java.sql.BatchUpdateException;
@@ -56,6 +57,9 @@ public final class Database implements AutoCloseable {
 
     private final ConnectionConfig config;
     private final Contact contact;
+    /** Whether a worker shows the retries in the contact, as it does for a task. */
+    private final boolean isWatched;
+
     private final DatabaseThread thread;
     private final KeptConnection connection;
     private final Jdbi jdbi;
@@ -65,8 +69,9 @@ public final class Database implements AutoCloseable {
     private final TableTerms terms = new TableTerms();
     private volatile boolean isLoading;
 
-    private Database(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
-        this.contact = contact;
+    private Database(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
+        this.isWatched = contact != null;
+        this.contact = contact != null ? contact : new Contact();
         this.config = config;
         this.thread = new DatabaseThread(Thread.currentThread().getName() + "-database");
         this.connection = new KeptConnection(config, idleTimeoutMs);
@@ -88,11 +93,11 @@ public final class Database implements AutoCloseable {
      * @throws ConnectException in one line, when that is not possible with these settings
      */
     public static Database connect(ConnectionConfig config) {
-        return connect(config, 0, new Contact());
+        return connect(config, 0, null);
     }
 
     /** Connects with a limit for idle transactions, where the server has one; 0 for none. */
-    public static Database connect(ConnectionConfig config, int idleTimeoutMs, Contact contact) {
+    public static Database connect(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
         Database database = new Database(config, idleTimeoutMs, contact);
         try {
             database.attempt(Text.format("{connection.url}: can't connect: "), () -> database.run(handle -> {}));
@@ -137,8 +142,8 @@ public final class Database implements AutoCloseable {
                     throw failed(failed, e);
                 }
                 contact.onRetry(this, problem(failed, e));
-                if (waitsOn && attempt == 1) {
-                    LOG.error("The start waits: {}", explain(e)); // A command hides warnings while it checks.
+                if (waitsOn && attempt == 1 && !isWatched) {
+                    Code.UNREACHABLE.warn("waiting: {}", explain(e));
                 }
                 LOG.info(
                         "database not ready, tries again: attempt={} of={} error={}",
