@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +118,20 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
         copy.addDecimalKey("7.0", true).write();
 
         assertThat(Copy.texts(copy.to, "select id from t")).containsExactlyInAnyOrder("0", "100", "2.5", third);
+    }
+
+    @Test
+    void decimals_lose_their_padding_also_if_the_task_has_died_right_after_their_column_became_text()
+            throws ValueException {
+        String third = "0." + "3".repeat(31);
+        copy.addDecimalKey("100", false).addDecimalKey("2.50", false).write();
+        copy.to.execute("create trigger dies before update on t for each row signal sqlstate '45000'");
+        assertThatThrownBy(copy.addDecimalKey(third, false)::write).isInstanceOf(ConnectException.class);
+        copy.to.execute("drop trigger dies");
+
+        copy.addDecimalKey("2.50", true).write();
+
+        assertThat(Copy.texts(copy.to, "select id from t")).containsExactlyInAnyOrder("100", third);
     }
 
     @Test

@@ -427,10 +427,18 @@ public abstract class Engine {
         ColumnType former = column.type();
         boolean isPadded = former.kind() == ColumnType.Kind.DECIMAL && former.scale() >= ColumnType.UNDECLARED_SCALE;
         if (isPadded && dialect.types().existing(type).isText()) {
-            String trim = "UPDATE %s SET %2$s = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM %2$s))";
-            execute(handle, trim.formatted(dialect.quote(table), dialect.quote(column.name())));
+            execute(handle, trimming(table, column));
         }
     }
+
+    /** Returns the update that removes the zeros after the point, for texts that all have one. */
+    protected String trimming(TableName table, TableColumn column) {
+        return "UPDATE %s SET %2$s = TRIM(TRAILING '.' FROM TRIM(TRAILING '0' FROM %2$s))"
+                .formatted(dialect.quote(table), dialect.quote(column.name()));
+    }
+
+    /** Completes a {@link #widen} that may have been cut off between two commits. The column is as the catalog has it now. */
+    public void finishWidening(Handle handle, TableName table, TableColumn column) {}
 
     /** Returns a statement that removes NOT NULL from a column. */
     public String allowNull(Handle handle, TableName table, String column) {

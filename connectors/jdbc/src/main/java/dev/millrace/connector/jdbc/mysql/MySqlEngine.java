@@ -395,6 +395,15 @@ final class MySqlEngine extends Engine {
         }
     }
 
+    /** ALTER TABLE commits by itself, so the decimals may still have all 30 places. */
+    @Override
+    public void finishWidening(Handle handle, TableName table, TableColumn column) {
+        if (column.type().isText() && dialect.types().trimsDecimalText(column.type())) {
+            String isPadded = dialect.quote(column.name()) + " REGEXP '^-?[0-9]+[.][0-9]{29}0$'";
+            execute(handle, trimming(table, column) + " WHERE " + isPadded);
+        }
+    }
+
     @Override
     public Set<String> systemSchemas() {
         return Set.of("information_schema", "mysql", "performance_schema", "sys");
