@@ -104,7 +104,6 @@ public final class ExactJsonConverter extends JsonConverter {
                 schemasEnabled || writesHeader ? this::schemaText : schema -> "",
                 schemasEnabled,
                 config.schemaCacheSize());
-
         byte[] content = config.schemaContent();
         try {
             fixedPlan = content == null || !schemasEnabled ? null : schemaReader.plan(content);

@@ -28,7 +28,6 @@ final class ForeignSource extends SourceEnd {
     public void configure(EndDraft draft) {
         if (isDebezium()) {
             draft.set(PREFIX, draft.topic().replaceFirst("\\.$", ""), "topic");
-
         } else if (draft.config().keySet().stream().noneMatch(MAY_NAME_TOPICS.asMatchPredicate())) {
             draft.set("topic", draft.topic(), "topic");
         } else if (draft.value("topic") != null) {

@@ -53,7 +53,6 @@ public final class Failures {
 
     /** Returns the message of an error, and that of its first cause if that adds something. */
     public static String reason(Throwable error) {
-
         String outer = message(error);
         String inner = message(root(error));
         String reason = outer.contains(inner) ? outer : outer + ": " + inner;

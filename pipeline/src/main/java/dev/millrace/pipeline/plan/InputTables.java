@@ -36,7 +36,6 @@ import org.apache.kafka.common.KafkaException;
 /** The tables of a pipeline that no query writes: those of sources, of jobs in Java, and of other programs. Asks each source once. */
 final class InputTables {
     private final Pipeline pipeline;
-
     private final Descriptions descriptions;
     private final List<QuerySource> sources;
     private final Collection<PlannedJob> javaJobs;
@@ -45,7 +44,6 @@ final class InputTables {
     InputTables(Pipeline pipeline, Ends ends, Collection<PlannedJob> javaJobs, Descriptions descriptions) {
         this.pipeline = pipeline;
         this.descriptions = descriptions;
-
         this.sources = ShortForm.sourcesOf(pipeline, ends);
         this.javaJobs = javaJobs;
     }

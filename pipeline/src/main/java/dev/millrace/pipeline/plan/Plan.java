@@ -111,7 +111,6 @@ public record Plan(
 
     /** Returns the request that deploys this plan. */
     public ApplyRequest request(@Nullable String deployment, boolean withTopics, Set<ApplyRequest.Flag> flags) {
-
         return new ApplyRequest(
                 deployment,
                 connectors().stream()

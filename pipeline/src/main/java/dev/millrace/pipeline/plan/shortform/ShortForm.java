@@ -41,7 +41,6 @@ public final class ShortForm {
     private final Map<String, JobTopics> jobTopics;
     private final BadRecords badRecords;
     private final Converters converters;
-
     private final JobOutputs jobOutputs;
     private final Division division;
     private final Mirrors mirrors = new Mirrors();
@@ -57,7 +56,6 @@ public final class ShortForm {
         this.ends = ends;
         this.jobTopics = jobTopics;
         this.badRecords = new BadRecords(pipeline);
-
         this.jobOutputs = new JobOutputs(pipeline, jobTopics.values());
         this.converters = new Converters(pipeline);
         this.division = new Division(pipeline, jobTopics);
