@@ -111,7 +111,7 @@ final class SourceDraft extends Draft<SourceEnd> {
         return endpoint().flag("mirror");
     }
 
-    /** The config has the last word, except on a mirror, and on {@code follow: false} for input that is not stored. */
+    /** The connector's traits decide. Only {@code follow} counts for a mirror, and {@code follow: false} also ends an input that is not stored. */
     @Override
     public boolean inputEnds() {
         if (endpoint().flag("follow")) {

@@ -197,9 +197,7 @@ final class Wiring {
     }
 
     private List<String> sourceNames() {
-        return pipeline.shortForm().sources().stream()
-                .map(source -> source.name())
-                .toList();
+        return pipeline.shortForm().sources().stream().map(Endpoint::name).toList();
     }
 
     /** @param alternatives the names that the reader takes besides those of topics */

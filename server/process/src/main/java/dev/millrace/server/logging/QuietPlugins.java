@@ -13,7 +13,7 @@ public final class QuietPlugins implements AutoCloseable {
 
     private static final AtomicInteger OPEN = new AtomicInteger();
 
-    /** @param out takes a line for each warning that may pass, since the caller may be waiting for just that */
+    /** @param out takes each transient warning at once, so that the user sees why a plugin waits */
     public QuietPlugins(Consumer<String> out) {
         WarningListener.OF_THREAD.set((warning, log) -> {
             if (warning.code().isTransient()) {

@@ -92,7 +92,7 @@ public interface Dialect {
         return (connection, rows) -> false;
     }
 
-    /** Returns whether each statement costs milliseconds, so that batches are large, and whether a copy is better off without plain indexes. */
+    /** Returns whether the database stores by column. The sink then writes large batches, and copies only the unique indexes. */
     default boolean isColumnStore() {
         return false;
     }

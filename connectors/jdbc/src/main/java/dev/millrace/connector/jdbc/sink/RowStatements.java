@@ -89,10 +89,7 @@ final class RowStatements {
         TableName table = first.target().table();
         if (first.deletesByValues()) {
             current = new Sent(table, false);
-            int changed = first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless
-                    ? keyless.writeKeyless(statements.connection(), rows)
-                    : KeySearch.deleteByValues(statements, first) ? 1 : 0;
-            if (changed < rows.size() && warned.add(table)) {
+            if (!deleteByValues(statements, rows) && warned.add(table)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                         database.terms().of(table));
@@ -117,6 +114,14 @@ final class RowStatements {
                 executeAlike(statements, alike);
             }
         }
+    }
+
+    /** Returns whether each delete has found its row. Only a {@link BulkWriter.Keyless} gets more than one row. */
+    private boolean deleteByValues(ValueStatements statements, List<SinkRow> rows) throws SQLException {
+        SinkRow first = rows.get(0);
+        return (first.target().keys() == 0 && bulk instanceof BulkWriter.Keyless keyless)
+                ? keyless.writeKeyless(statements.connection(), rows) >= rows.size()
+                : KeySearch.deleteByValues(statements, first);
     }
 
     /** Updates the identity columns that are not in the key. A plain upsert or update may not set them. */
@@ -166,7 +171,7 @@ final class RowStatements {
         if (!first.deletesByValues()) {
             return row.target() == first.target() && row.action() == first.action();
         }
-        // Such a delete goes alone, except to a Keyless writer. A key could refuse an insert that overtakes it.
+        // A Keyless writer runs its inserts before its deletes, so it gets no insert that a key could refuse.
         boolean mayJoin = row.deletesByValues() || (row.action() == SinkRow.Action.INSERT && row.key() == null);
         return mayJoin
                 && bulk instanceof BulkWriter.Keyless

@@ -136,11 +136,12 @@ final class Inheritance {
                         topics.term(table)));
             }
         }
-        if (!unreadChildren().isEmpty()) {
+        List<QualifiedName> unread = unreadChildren();
+        if (!unread.isEmpty()) {
             warnings.add(Code.LEFT_OUT.of(
                     "The rows of {} are not read: their parent is read without its children, since one of those is read too;"
                             + " select all children, or none",
-                    TableDiscovery.listed(unreadChildren())));
+                    TableDiscovery.listed(unread)));
         }
         return warnings;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted the table by the settings alone
  * @param topic before any transform
  * @param defined null unless the records come from their source's own topic, with its definitions
- * @param own the sink's engine if the SQL of those definitions counts; else null
+ * @param own the sink's engine if it uses the source's SQL as it is, which needs the same kind of database; else null
  */
 public record Provenance(
         TableName wanted,
@@ -29,7 +29,7 @@ public record Provenance(
         return defined == null ? Map.of() : defined.columns();
     }
 
-    /** Returns a column whose SQL counts, with all of its type that a later definition may widen; else null. */
+    /** Returns a source's column with its complete type; null unless the sink uses the source's SQL. */
     public @Nullable ColumnDefinition ownColumn(String name) {
         ColumnDefinition column = columns().get(name);
         return column == null || own == null || defined == null
