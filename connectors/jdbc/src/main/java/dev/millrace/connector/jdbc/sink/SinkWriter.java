@@ -1,7 +1,6 @@
 package dev.millrace.connector.jdbc.sink;
 
 import dev.millrace.connector.jdbc.database.Database;
-import dev.millrace.connector.jdbc.dialect.Dialect;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.AlterationException;
@@ -12,10 +11,7 @@ import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.row.Tables;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
-import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
-import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
-import dev.millrace.rows.Printable;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.ResultKey;
 import dev.millrace.rows.connect.TableDescription;
@@ -50,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * <p>A batch with a mirror's changes has whole transactions of the source, and one with deletes by row id has whole commits of the
  * query. The refused row of such a batch is found without any commit.
  */
-final class SinkWriter implements WaitingWriter {
+final class SinkWriter {
 
     /** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
     private record Item(SinkRecord record, @Nullable SinkRow row) {}
@@ -84,9 +80,9 @@ final class SinkWriter implements WaitingWriter {
     private final BadRecords badRecords;
     private final NetChanges net;
     private final RekeyedTables rekeyed;
+    private final WaitingRetries retries;
 
     private boolean tablesChecked;
-    private boolean waitingRowsAreStale;
     private int written;
 
     /** The topic whose table could not be found, created or altered. */
@@ -100,15 +96,15 @@ final class SinkWriter implements WaitingWriter {
             WaitingRows waiting,
             BadRecords badRecords) {
         this.database = database;
-        Dialect dialect = config.dialect();
         this.tables = tables;
-        this.rows = new RowMaker(config.rowRules(), tables, dialect.types());
+        this.rows = new RowMaker(config.rowRules(), tables, config.dialect().types());
         this.transactions = new Transactions(database, config.batchSize());
         this.partitions = partitions;
         this.waiting = waiting;
         this.badRecords = badRecords;
         this.rekeyed = new RekeyedTables(tables);
         this.net = new NetChanges(new ForeignKeys(database));
+        this.retries = new WaitingRetries(this, database, rows, transactions, partitions, badRecords);
     }
 
     /**
@@ -189,12 +185,7 @@ final class SinkWriter implements WaitingWriter {
     /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
     void retryWaiting() {
         try {
-            if (waitingRowsAreStale) {
-                waiting.remake(this);
-                waitingRowsAreStale = false;
-            }
-            waiting.retry(this);
-            badRecords.endBatch();
+            retries.retry(waiting);
         } catch (TablesChangedException e) {
             forget();
         } catch (SinkOffsets.MovedException e) {
@@ -210,7 +201,7 @@ final class SinkWriter implements WaitingWriter {
     void forget() {
         rows.forget();
         net.forget();
-        waitingRowsAreStale = true;
+        retries.onTablesChanged();
     }
 
     /** See {@link Transactions#takeFailedTable}. */
@@ -322,7 +313,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     /** Checks once per batch whether a failure comes from an outdated table definition. */
-    private void checkTables() {
+    void checkTables() {
         if (!tablesChecked) {
             tablesChecked = true;
             if (tables.haveChanged()) {
@@ -337,7 +328,7 @@ final class SinkWriter implements WaitingWriter {
         }
     }
 
-    private void suspendFor(SinkRow row, Refusal refusal) {
+    void suspendFor(SinkRow row, Refusal refusal) {
         if (refusal.kind().isOfConstraint()
                 && tables.described().suspendConstraints(row.target().table())) {
             throw new TablesChangedException();
@@ -418,7 +409,8 @@ final class SinkWriter implements WaitingWriter {
         });
     }
 
-    private @Nullable Refusal attempt(HandleConsumer<SQLException> offsets, List<SinkRow> changes, boolean defers) {
+    @Nullable
+    Refusal attempt(HandleConsumer<SQLException> offsets, List<SinkRow> changes, boolean defers) {
         try {
             return transactions.write(offsets, changes, defers);
         } catch (JdbiException e) {
@@ -430,7 +422,7 @@ final class SinkWriter implements WaitingWriter {
     }
 
     /** Only a schema tells that a field has vanished or become optional; without one, the record may just be wrong. */
-    private void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
+    void refuse(SinkRecord record, SinkRow row, Refusal refusal) {
         if (refusal.kind() == FailureKind.NULL
                 && record.value() instanceof Struct
                 && tables.alterations().allowNulls(row)) {
@@ -446,58 +438,5 @@ final class SinkWriter implements WaitingWriter {
     /** Such a delete follows a refused row if the table can't hold its values, and is then done. */
     private boolean isMirroredDelete(SinkRecord record) {
         return (tables.isMirrored(record) || Mirror.hasRowId(record)) && KeylessRows.isDelete(record);
-    }
-
-    @Override
-    public Outcome write(List<SinkRow> changes, List<WaitingRow> done) {
-        Refusal refusal = attempt(changes, done);
-        if (refusal == null) {
-            return Outcome.WRITTEN;
-        }
-        return refusal.byForeignKey() ? Outcome.BLOCKED : Outcome.REFUSED;
-    }
-
-    private @Nullable Refusal attempt(List<SinkRow> changes, List<WaitingRow> done) {
-        List<SinkRecord> records = done.stream().map(WaitingRow::record).toList();
-        return attempt(handle -> partitions.endWait(handle, records), changes, true);
-    }
-
-    @Override
-    public boolean finish(WaitingRow row, boolean overdue) {
-        Refusal refusal = attempt(List.of(row.row()), List.of(row));
-        if (refusal == null) {
-            return true;
-        }
-        if (!refusal.byForeignKey()) {
-            checkTables();
-            refuse(row.record(), row.row(), refusal);
-        } else if (overdue) {
-            suspendFor(row.row(), refusal);
-            String reason = Objects.requireNonNullElseGet(
-                    row.explain(),
-                    () -> transactions.explain(row.row(), refusal).toString());
-            badRecords.setAside(
-                    row.record(),
-                    Text.format(
-                            "{}, and no record has changed that within {foreign.key.wait.ms}{}",
-                            Printable.line(reason),
-                            row.remedy()),
-                    database.shown(refusal.cause()));
-        } else {
-            return false;
-        }
-        attempt(List.of(), List.of(row));
-        return true;
-    }
-
-    @Override
-    public @Nullable SinkRow remake(WaitingRow row) {
-        try {
-            return rows.make(row.record());
-        } catch (RowException e) {
-            badRecords.setAside(row.record(), e, e);
-            attempt(List.of(), List.of(row));
-            return null;
-        }
     }
 }
