@@ -1,5 +1,6 @@
 package dev.millrace.connect.task;
 
+import dev.millrace.rows.contract.TableSourceTask;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -18,10 +19,14 @@ public final class CommitHooks {
 
     CommitHooks(SourceTask task) {
         this.task = task;
-        this.wantsRecords = overrides(task, "commitRecord", SourceRecord.class, RecordMetadata.class);
+        this.wantsRecords = uses(task, "commitRecord", SourceRecord.class, RecordMetadata.class);
     }
 
-    private static boolean overrides(SourceTask task, String method, Class<?>... parameters) {
+    /** Connect's API has no way to ask, so a task without the contract uses the methods that it overrides. */
+    private static boolean uses(SourceTask task, String method, Class<?>... parameters) {
+        if (task instanceof TableSourceTask declared) {
+            return declared.wantsCommits();
+        }
         try {
             return task.getClass().getMethod(method, parameters).getDeclaringClass() != SourceTask.class;
         } catch (NoSuchMethodException e) {
@@ -31,7 +36,7 @@ public final class CommitHooks {
 
     /** Returns whether the task has a commit method of its own. */
     public boolean areUsed() {
-        return wantsRecords || overrides(task, "commit");
+        return wantsRecords || uses(task, "commit");
     }
 
     /** Returns whether the task needs its records after they are written. */

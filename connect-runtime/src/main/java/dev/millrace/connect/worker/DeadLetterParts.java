@@ -19,6 +19,7 @@ import dev.millrace.connect.worker.client.TopicLimitsCheck;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
+import dev.millrace.rows.contract.TableSinkTask;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -68,7 +69,7 @@ public final class DeadLetterParts {
                     case OFF -> SinkRecovery.Search.NEVER;
                 };
         boolean buffers = mode == DeadLetterSettings.PutMode.AUTO
-                ? SinkBuffering.isPossible(task.getClass())
+                ? task instanceof TableSinkTask || SinkBuffering.isPossible(task.getClass())
                 : mode == DeadLetterSettings.PutMode.BUFFERED;
         // A connector that never had a replay needs no permission for the replay topic.
         boolean replays = TopicCreator.inTime(replayTopic, clock, () -> new ClusterAdmin(admin)

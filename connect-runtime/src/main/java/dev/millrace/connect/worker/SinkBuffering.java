@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a sink task may hold records after {@code put}. Such a task must write them in {@code flush} or hold their
+ * Decides whether a sink task without the contract may hold records after {@code put}. Such a task must write them in {@code flush} or hold their
  * offsets back in {@code preCommit}. Many other tasks have an empty {@code flush}, since old API versions require one.
  */
 final class SinkBuffering {

@@ -4,6 +4,8 @@ import static dev.millrace.connect.task.GroupedPolls.BACKLOG_RECORDS_MIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.rows.contract.SourceEvent;
+import dev.millrace.rows.contract.TableSourceTask;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -144,6 +146,37 @@ class GroupedPollsTest {
         poll(5_000, 0);
 
         assertThat(commits()).containsExactly(5_000);
+    }
+
+    @Test
+    void is_for_a_task_that_declares_to_want_no_commits() {
+        var task = new TableSourceTask() {
+            @Override
+            public void start(Map<String, String> settings) {}
+
+            @Override
+            public List<SourceEvent> read() {
+                return List.of();
+            }
+
+            @Override
+            public boolean isCaughtUp() {
+                return true;
+            }
+
+            @Override
+            public boolean wantsCommits() {
+                return false;
+            }
+
+            @Override
+            public void commit() {}
+
+            @Override
+            public void stop() {}
+        };
+
+        assertThat(new CommitHooks(task).areUsed()).isFalse();
     }
 
     @Test

@@ -52,6 +52,14 @@ public abstract class TableSourceTask extends SourceTask implements Contact.Owne
         return List.of();
     }
 
+    /**
+     * Returns whether the task uses {@link #commit} or {@link #commitRecord}. Without them, a worker keeps no written records, and joins
+     * several reads in one transaction. The worker asks before the start.
+     */
+    public boolean wantsCommits() {
+        return true;
+    }
+
     /** Returns null unless the task follows a log. */
     public @Nullable LogStatus logStatus() {
         return null;

@@ -38,6 +38,11 @@ public final class DatagenSourceTask extends TableSourceTask {
     }
 
     @Override
+    public boolean wantsCommits() {
+        return false;
+    }
+
+    @Override
     public List<SourceEvent> read() throws InterruptedException {
         Batches source = Objects.requireNonNull(batches, "the task is not started");
         long waitMs = Math.min(source.delayMs(elapsedMs()), WAIT_MS_MAX);

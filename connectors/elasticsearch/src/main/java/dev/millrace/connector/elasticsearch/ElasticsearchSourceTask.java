@@ -80,6 +80,11 @@ public final class ElasticsearchSourceTask extends TableSourceTask {
     }
 
     @Override
+    public boolean wantsCommits() {
+        return false;
+    }
+
+    @Override
     public List<String> topics() {
         return topics;
     }

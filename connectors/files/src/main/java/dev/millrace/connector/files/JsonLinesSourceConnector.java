@@ -6,10 +6,7 @@ import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceTask;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import java.util.Map;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the objects of JSON files as records. */
 public final class JsonLinesSourceConnector extends FileSourceConnector {
@@ -42,13 +39,8 @@ public final class JsonLinesSourceConnector extends FileSourceConnector {
     public static final class MovingTask extends ReadingTask {
 
         @Override
-        public void commit() {
-            onOffsetsCommitted();
-        }
-
-        @Override
-        public void commitRecord(SourceRecord record, @Nullable RecordMetadata metadata) {
-            onSettled(record, metadata);
+        public boolean wantsCommits() {
+            return true;
         }
     }
 }

@@ -5,10 +5,7 @@ import dev.millrace.connector.storage.source.FileSourceConnector;
 import dev.millrace.connector.storage.source.FileSourceTask;
 import dev.millrace.connector.storage.source.format.SourceFormat;
 import java.util.Map;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of Parquet files as records. */
 public final class ParquetSourceConnector extends FileSourceConnector {
@@ -41,13 +38,8 @@ public final class ParquetSourceConnector extends FileSourceConnector {
     public static final class MovingTask extends ReadingTask {
 
         @Override
-        public void commit() {
-            onOffsetsCommitted();
-        }
-
-        @Override
-        public void commitRecord(SourceRecord record, @Nullable RecordMetadata metadata) {
-            onSettled(record, metadata);
+        public boolean wantsCommits() {
+            return true;
         }
     }
 }

@@ -66,6 +66,11 @@ public final class SocialSourceTask extends TableSourceTask {
     }
 
     @Override
+    public boolean wantsCommits() {
+        return false;
+    }
+
+    @Override
     public List<SourceEvent> read() throws InterruptedException {
         ReadAhead<SourceRecord> buffer = Objects.requireNonNull(posts, "the task is not started");
         List<SourceRecord> records = new ArrayList<>();

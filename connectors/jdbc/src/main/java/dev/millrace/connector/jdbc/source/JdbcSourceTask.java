@@ -64,6 +64,11 @@ public final class JdbcSourceTask extends TableSourceTask {
     }
 
     @Override
+    public boolean wantsCommits() {
+        return false;
+    }
+
+    @Override
     public long remainingRows() {
         return queue.isCaughtUp() ? 0 : remainingRows.getAsLong();
     }

@@ -93,6 +93,12 @@ public abstract class FileSourceTask extends TableSourceTask {
         return idle && unconfirmed == null;
     }
 
+    /** A task that moves or deletes its files returns true. */
+    @Override
+    public boolean wantsCommits() {
+        return false;
+    }
+
     @Override
     public long remainingRows() {
         return remainingRecords;
@@ -148,7 +154,8 @@ public abstract class FileSourceTask extends TableSourceTask {
     }
 
     /** Has the next poll move or delete files: Connect may have one thread to commit the offsets of all tasks. */
-    protected final void onOffsetsCommitted() {
+    @Override
+    public final void commit() {
         offsetsCommitted.set(true);
     }
 
@@ -157,8 +164,9 @@ public abstract class FileSourceTask extends TableSourceTask {
      *
      * @param metadata null for a record that was dropped
      */
-    protected static void onSettled(SourceRecord record, @Nullable RecordMetadata metadata) {
-        if (record.sourceOffset() instanceof RecordOffset offset) {
+    @Override
+    public final void commitRecord(SourceRecord record, @Nullable RecordMetadata metadata) {
+        if (wantsCommits() && record.sourceOffset() instanceof RecordOffset offset) {
             offset.settled(metadata != null);
         }
     }
