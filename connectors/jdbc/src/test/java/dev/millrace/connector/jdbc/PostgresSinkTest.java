@@ -227,7 +227,7 @@ class PostgresSinkTest extends SinkSuite {
                 tolerant, "connection.url", sink.url.replace("user=postgres", "user=clerk"), "exactly.once", "false");
         assertThatThrownBy(() -> task.put(List.of(order(0, 1, "axe", 2), order(1, 2, "saw", 1))))
                 .isNotInstanceOf(RetriableException.class)
-                .hasMessage("the database failed: permission denied for table orders");
+                .hasMessage("the database failed: table public.orders: permission denied for table orders");
         assertThat(tolerant.setAside).isEmpty();
     }
 

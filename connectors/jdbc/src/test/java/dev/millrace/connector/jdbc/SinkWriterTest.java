@@ -42,7 +42,7 @@ class SinkWriterTest {
         assertThatThrownBy(() -> task.put(List.of(order(0, 1), order(1, 2))))
                 .isInstanceOf(ConnectException.class)
                 .isNotInstanceOf(RetriableException.class)
-                .hasMessage("the database failed: Not enough rights for object \"PUBLIC.ORDERS\"")
+                .hasMessage("the database failed: table PUBLIC.ORDERS: Not enough rights for object \"PUBLIC.ORDERS\"")
                 .extracting(Problem::from)
                 .returns(Code.ACCESS_DENIED, Problem::code)
                 .returns("orders", problem -> problem.subject().name());

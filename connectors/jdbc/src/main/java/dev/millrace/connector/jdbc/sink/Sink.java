@@ -305,7 +305,7 @@ public final class Sink implements TableWriter {
     }
 
     private RetriableException retry(JdbiException failure, long tookMs) {
-        Text table = writer.takeFailedTable(failure);
+        Text table = writer.takeFailedTable();
         if (!database.isTransient(failure) && !hadLostOffsetsTable()) {
             throw database.failed(Text.of(FAILED, table), failure);
         }

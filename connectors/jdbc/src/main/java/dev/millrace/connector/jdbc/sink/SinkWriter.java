@@ -205,8 +205,8 @@ final class SinkWriter {
     }
 
     /** See {@link Transactions#takeFailedTable}. */
-    Text takeFailedTable(JdbiException failure) {
-        Text table = transactions.takeFailedTable(failure);
+    Text takeFailedTable() {
+        Text table = transactions.takeFailedTable();
         String topic = failedTopic;
         failedTopic = null;
         return topic == null ? table : Text.of(Term.table(topic).as(""));

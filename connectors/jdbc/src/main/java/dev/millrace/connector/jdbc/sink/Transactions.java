@@ -8,7 +8,6 @@ import dev.millrace.connector.jdbc.sink.row.ValueStatements;
 import dev.millrace.connector.jdbc.sql.TableColumn;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.Printable;
-import dev.millrace.rows.contract.problem.Term;
 import dev.millrace.rows.contract.problem.Text;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -156,17 +155,11 @@ final class Transactions {
         });
     }
 
-    /** Returns the table in which the last transaction has failed, if any. It reads "table NAME: ", unless the database names it. */
-    Text takeFailedTable(JdbiException failure) {
+    /** Returns the table in which the last transaction has failed, if any, as "table NAME: ". */
+    Text takeFailedTable() {
         TableName table = failedTable;
         failedTable = null;
-        if (table == null) {
-            return Text.of();
-        }
-        Term term = database.terms().of(table);
-        return database.explain(failure).contains(Printable.line(table.table()))
-                ? Text.of(term.as(""))
-                : Text.of("table ", term, ": ");
+        return table == null ? Text.of() : Text.of("table ", database.terms().of(table), ": ");
     }
 
     /** Returns the reason for the refusal of a single row, with its table and, where a value is at fault, its column. */
