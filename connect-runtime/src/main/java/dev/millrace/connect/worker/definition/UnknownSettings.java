@@ -114,7 +114,19 @@ public final class UnknownSettings {
         if (step.isPresent()) {
             return Optional.of(ofStep(setting, step.get()));
         }
-        return passedOn.isPresent() || beginsLikeAnOwn(setting) ? Optional.empty() : Optional.of(mistake(setting, own));
+        if (passedOn.isPresent()) {
+            return Optional.empty();
+        }
+        return beginsLikeAnOwn(setting) ? ofShortened(setting) : Optional.of(mistake(setting, own));
+    }
+
+    /** Warns of a name that lacks the last word of a defined one, such as {@code file.seperator} for {@code file.separator.char}. */
+    private Optional<Remark> ofShortened(String setting) {
+        Map<String, String> byStart = new TreeMap<>();
+        new TreeSet<>(own).forEach(name -> byStart.putIfAbsent(name.replaceFirst("\\.[^.]*$", ""), name));
+        return NearestName.within(1, setting, byStart.keySet())
+                .map(start -> new Remark(
+                        setting + " is not declared by the plugin: did you mean " + byStart.get(start) + "?", false));
     }
 
     private Remark ofStep(String setting, String prefix) {

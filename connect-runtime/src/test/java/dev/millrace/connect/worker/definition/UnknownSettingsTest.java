@@ -60,6 +60,17 @@ class UnknownSettingsTest {
     }
 
     @Test
+    void that_lack_their_last_word_get_a_warning() {
+        Set<String> own = Set.of("csv.separator.char", "csv.quote.char");
+
+        assertThat(new UnknownSettings(own, own, step -> false)
+                        .in(Map.of("csv.seperator", ";"))
+                        .values())
+                .containsExactly(new UnknownSettings.Remark(
+                        "csv.seperator is not declared by the plugin: did you mean csv.separator.char?", false));
+    }
+
+    @Test
     void that_begin_as_the_plugins_own_may_be_for_its_driver() {
         assertThat(in("connection.socketTimeoutSeconds")).isEmpty();
     }
