@@ -18,7 +18,7 @@ import dev.millrace.connect.worker.definition.SettingAnswers;
 import dev.millrace.connect.worker.definition.UnknownSettings;
 import dev.millrace.connect.worker.definition.ValidationSecrets;
 import dev.millrace.connect.worker.job.JobValidation;
-import dev.millrace.rows.contract.PluginVersion;
+import dev.millrace.rows.contract.StrictSettings;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.RefusedConfig;
 import java.util.ArrayList;
@@ -250,7 +250,7 @@ final class ConfigValidator {
                 judged instanceof RefusedConfig refused ? refused.problem().hide(secrets::hide) : null);
     }
 
-    /** The transformations of Kafka and of the contract read only the settings that they define. Others, such as Debezium's, read more. */
+    /** Kafka's transformations, too, read only the settings that they define. Others, such as Debezium's, read more. */
     private boolean declaresAll(@Nullable ConfigValue type) {
         if (type == null || !type.errorMessages().isEmpty()) {
             return false;
@@ -260,7 +260,7 @@ final class ConfigValidator {
                 || Stream.of(PluginType.TRANSFORMATION, PluginType.PREDICATE)
                         .map(kind -> plugins.find(kind, name))
                         .anyMatch(
-                                plugin -> plugin != null && plugin.newInstance(Object.class) instanceof PluginVersion);
+                                plugin -> plugin != null && plugin.newInstance(Object.class) instanceof StrictSettings);
     }
 
     /** Merges the results for a setting that both the plugin and the runtime define. Errors of either count. */

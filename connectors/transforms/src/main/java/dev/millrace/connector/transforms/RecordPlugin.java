@@ -1,6 +1,7 @@
 package dev.millrace.connector.transforms;
 
 import dev.millrace.rows.contract.PluginVersion;
+import dev.millrace.rows.contract.StrictSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
 /** The common part of the transformations and the predicate. */
-abstract class RecordPlugin implements PluginVersion {
+abstract class RecordPlugin implements PluginVersion, StrictSettings {
 
     static final String SQL_RULES = "sql.rules";
 
