@@ -175,11 +175,11 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.jboss..", "io.undertow..", "jakarta.servlet..");
 
-    /** The two proxies pass on calls of Kafka's own interfaces, with a plugin's class loader or at a later time. */
+    /** The exception calls no plugin: it repeats a REST extension's calls of JAX-RS's {@code Configurable} on the server. */
     @ArchTest
     static final ArchRule no_method_of_a_plugin_is_called_by_reflection = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(PluginProxy|ExtensionComponents)")
+            .haveNameNotMatching(".*\\.ExtensionComponents")
             .should()
             .callMethod(Method.class, "invoke", Object.class, Object[].class)
             .because("rows.contract has the methods that Connect's API lacks");

@@ -193,17 +193,15 @@ public final class Plugin {
     }
 
     /**
-     * Creates an instance, with the plugin's class loader as the thread's. As an interface, an instance from the plugin path is a
-     * {@link PluginProxy}.
+     * Creates an instance, with the plugin's class loader as the thread's. The caller sets that loader again for each call.
      *
      * @throws ConnectException in one line when the class can't be loaded, has no public constructor without parameters, or
      *     throws
      */
     public <T> T newInstance(Class<T> as) {
         try (ContextClassLoader ignored = ContextClassLoader.use(loader)) {
-            Object instance =
-                    Class.forName(className, true, loader).getConstructor().newInstance();
-            return as.cast(as.isInterface() && isIsolated() ? PluginProxy.of(instance, as) : instance);
+            return as.cast(
+                    Class.forName(className, true, loader).getConstructor().newInstance());
         } catch (InvocationTargetException e) {
             throw new ConnectException("Plugin " + className + " fails when it is made: " + e.getCause(), e.getCause());
         } catch (NoSuchMethodException e) {

@@ -11,6 +11,7 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.connect.connector.ConnectRecord;
+import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.header.ConnectHeaders;
 import org.apache.kafka.connect.sink.SinkRecord;
@@ -41,14 +42,14 @@ public final class Converters {
     private final Function<ConsumerRecord<byte[], byte[]>, SchemaAndValue> valueIn = this::valueIn;
     private final Function<ConsumerRecord<byte[], byte[]>, ConnectHeaders> headersIn = this::headersIn;
 
-    /** Creates converters that may be proxies. {@code classOf} returns the class to name in errors. */
+    /** @param classOf returns the class to name in errors */
     public Converters(Converter keys, Converter values, HeaderConverter headers, Function<Object, Class<?>> classOf) {
         this.keyClass = classOf.apply(keys);
         this.valueClass = classOf.apply(values);
         this.headerClass = classOf.apply(headers);
         this.keys = keys;
         this.values = values;
-        this.headers = new HeaderConversion(headers, headerClass);
+        this.headers = new HeaderConversion(headers);
     }
 
     ProducerRecord<byte[], byte[]> toBroker(SourceRecord record, ErrorHandler errors) throws RecordSkippedException {
@@ -118,25 +119,26 @@ public final class Converters {
     }
 
     private byte @Nullable [] keyOut(ConnectRecord<?> record) {
-        return keys.fromConnectData(record.topic(), outgoing, record.keySchema(), record.key());
+        return write(keys, record.topic(), record.keySchema(), record.key());
     }
 
     private byte @Nullable [] valueOut(ConnectRecord<?> record) {
-        return values.fromConnectData(record.topic(), outgoing, record.valueSchema(), record.value());
+        return write(values, record.topic(), record.valueSchema(), record.value());
     }
 
     /** Reads the key of a record that these converters have written. */
     public SchemaAndValue key(String topic, Headers written, byte[] key) {
-        return keys.toConnectData(topic, written, key);
+        return read(keys, topic, written, key);
     }
 
     private SchemaAndValue keyIn(ConsumerRecord<byte[], byte[]> record) {
-        return keys.toConnectData(record.topic(), record.headers(), record.key());
+        return read(keys, record.topic(), record.headers(), record.key());
     }
 
     /** The tombstone of a mirror's keyless row passes the transformations as that row. */
     private SchemaAndValue valueIn(ConsumerRecord<byte[], byte[]> record) {
-        return values.toConnectData(
+        return read(
+                values,
                 record.topic(),
                 record.headers(),
                 record.value() == null ? MirrorRecords.keylessRow(record) : record.value());
@@ -146,8 +148,27 @@ public final class Converters {
         ConnectHeaders converted = headers.fromBroker(record);
         Header deleted = record.value() == null ? record.headers().lastHeader(Mirror.ROW) : null;
         if (deleted != null && converted.lastWithName(Mirror.ROW_ID) != null) {
-            converted.add(Mirror.ROW, values.toConnectData(record.topic(), record.headers(), deleted.value()));
+            converted.add(Mirror.ROW, read(values, record.topic(), record.headers(), deleted.value()));
         }
         return converted;
+    }
+
+    private byte @Nullable [] write(
+            Converter converter, String topic, @Nullable Schema schema, @Nullable Object value) {
+        ClassLoader before = PluginScope.enter(converter);
+        try {
+            return converter.fromConnectData(topic, outgoing, schema, value);
+        } finally {
+            PluginScope.leave(before);
+        }
+    }
+
+    private static SchemaAndValue read(Converter converter, String topic, Headers headers, byte @Nullable [] bytes) {
+        ClassLoader before = PluginScope.enter(converter);
+        try {
+            return converter.toConnectData(topic, headers, bytes);
+        } finally {
+            PluginScope.leave(before);
+        }
     }
 }

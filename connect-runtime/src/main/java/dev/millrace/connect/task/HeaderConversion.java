@@ -33,10 +33,9 @@ final class HeaderConversion {
     /** By the position among a record's headers. */
     private final @Nullable Text[] recent = new Text[RECENT_HEADERS];
 
-    /** @param type the converter's class, since it may be a proxy */
-    HeaderConversion(HeaderConverter converter, Class<?> type) {
+    HeaderConversion(HeaderConverter converter) {
         this.converter = converter;
-        this.isSimple = type == SimpleHeaderConverter.class;
+        this.isSimple = converter.getClass() == SimpleHeaderConverter.class;
     }
 
     RecordHeaders toBroker(ConnectRecord<?> record) {
@@ -46,10 +45,18 @@ final class HeaderConversion {
                     header.key(),
                     isSimple && header.value() instanceof String text
                             ? text.getBytes(UTF_8)
-                            : converter.fromConnectHeader(
-                                    record.topic(), header.key(), header.schema(), header.value()));
+                            : write(record.topic(), header));
         }
         return result;
+    }
+
+    private byte @Nullable [] write(String topic, org.apache.kafka.connect.header.Header header) {
+        ClassLoader before = PluginScope.enter(converter);
+        try {
+            return converter.fromConnectHeader(topic, header.key(), header.schema(), header.value());
+        } finally {
+            PluginScope.leave(before);
+        }
     }
 
     ConnectHeaders fromBroker(ConsumerRecord<byte[], byte[]> record) {
@@ -67,7 +74,13 @@ final class HeaderConversion {
         if (known != null && Arrays.equals(header.value(), known.bytes())) {
             return known.parsed();
         }
-        SchemaAndValue parsed = converter.toConnectHeader(topic, header.key(), header.value());
+        SchemaAndValue parsed;
+        ClassLoader before = PluginScope.enter(converter);
+        try {
+            parsed = converter.toConnectHeader(topic, header.key(), header.value());
+        } finally {
+            PluginScope.leave(before);
+        }
         // Only text, since a transformation may change a list or a map.
         if (isSimple && parsed != null && parsed.value() instanceof String) {
             recent[position] = new Text(header.value(), parsed);

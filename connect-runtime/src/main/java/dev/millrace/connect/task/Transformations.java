@@ -2,7 +2,6 @@ package dev.millrace.connect.task;
 
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.connect.connector.ConnectRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.apache.kafka.connect.transforms.predicates.Predicate;
@@ -22,19 +21,30 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
      *
      * @param predicate null to transform all records
      * @param negate whether to transform the records that don't match the predicate
-     * @param type the class to name in errors, since the transformation may be a proxy
-     * @param function applies the transformation, without the cost of a proxy
      */
     public record Link<R extends ConnectRecord<R>>(
-            Transformation<R> transformation,
-            @Nullable Predicate<R> predicate,
-            boolean negate,
-            Class<?> type,
-            UnaryOperator<R> function)
+            Transformation<R> transformation, @Nullable Predicate<R> predicate, boolean negate)
             implements Function<R, @Nullable R> {
         @Override
         public @Nullable R apply(R record) {
-            return predicate == null || predicate.test(record) != negate ? function.apply(record) : record;
+            if (predicate != null && matches(predicate, record) == negate) {
+                return record;
+            }
+            ClassLoader before = PluginScope.enter(transformation);
+            try {
+                return transformation.apply(record);
+            } finally {
+                PluginScope.leave(before);
+            }
+        }
+
+        private boolean matches(Predicate<R> condition, R record) {
+            ClassLoader before = PluginScope.enter(condition);
+            try {
+                return condition.test(record);
+            } finally {
+                PluginScope.leave(before);
+            }
         }
     }
 
@@ -43,7 +53,7 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
     R apply(R record, ErrorHandler errors) throws RecordSkippedException {
         R current = record;
         for (Link<R> link : links) {
-            R next = errors.run(Stage.TRANSFORMATION, link.type(), link, current);
+            R next = errors.run(Stage.TRANSFORMATION, link.transformation().getClass(), link, current);
             if (next == null) {
                 return null;
             }
@@ -69,10 +79,10 @@ public final class Transformations<R extends ConnectRecord<R>> implements AutoCl
     @Override
     public void close() {
         for (Link<R> link : links) {
-            link.transformation().close();
+            PluginScope.run(link.transformation(), link.transformation()::close);
             Predicate<R> predicate = link.predicate();
             if (predicate != null) {
-                predicate.close();
+                PluginScope.run(predicate, predicate::close);
             }
         }
     }

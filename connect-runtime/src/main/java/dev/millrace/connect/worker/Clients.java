@@ -6,6 +6,9 @@ import static dev.millrace.connect.worker.definition.ConnectorDefinition.PRODUCE
 
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
+import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.client.ClientFactory;
@@ -88,6 +91,14 @@ public final class Clients {
     Clients(WorkerConfig config, ConnectorClientConfigOverridePolicy policy) {
         this.config = config;
         this.policy = policy;
+    }
+
+    static Clients of(WorkerConfig config, Plugins plugins) {
+        var policy = plugins.find(
+                        PluginType.OVERRIDE_POLICY, config.clientOverridePolicy(), WorkerConfig.CLIENT_OVERRIDE_POLICY)
+                .newInstance(ConnectorClientConfigOverridePolicy.class);
+        PluginScope.run(policy, () -> policy.configure(config.withPrefix("")));
+        return new Clients(config, policy);
     }
 
     /** A connector, with the settings for its clients. */
@@ -448,13 +459,14 @@ public final class Clients {
     }
 
     private List<ConfigValue> judge(Owner owner, Map<String, Object> parsed, ClientType client) {
-        return policy.validate(new ConnectorClientConfigRequest(
+        var request = new ConnectorClientConfigRequest(
                 owner.task().connector(),
                 owner.type().inKafkaConnect() == ConnectorType.SINK
                         ? org.apache.kafka.connect.health.ConnectorType.SINK
                         : org.apache.kafka.connect.health.ConnectorType.SOURCE,
                 owner.connectorClass(),
                 parsed,
-                client));
+                client);
+        return PluginScope.call(policy, () -> policy.validate(request));
     }
 }

@@ -4,12 +4,12 @@ import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.connect.plugin.Ends;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.PluginVersions;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.plugin.StandIns;
 import dev.millrace.connect.task.Converters;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.answer.ConnectorType;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -217,7 +217,7 @@ public final class ConfiguredPlugins {
 
     /** Returns the class of a converter as configs name it. */
     private static Class<?> namedClass(Object converter) {
-        return converter instanceof ExactJsonConverter ? JsonConverter.class : PluginProxy.classOf(converter);
+        return converter instanceof ExactJsonConverter ? JsonConverter.class : converter.getClass();
     }
 
     private Converter converter(boolean isKey, Map<String, String> connectorConfig, boolean mayRegister) {
@@ -233,7 +233,7 @@ public final class ConfiguredPlugins {
             DefaultRegistry.keepUnchanged(settings, plugin);
         }
         Converter converter = newConverter(plugin, Converter.class);
-        converter.configure(settings, isKey);
+        PluginScope.run(converter, () -> converter.configure(settings, isKey));
         return converter;
     }
 
@@ -262,8 +262,9 @@ public final class ConfiguredPlugins {
         String name = connectorConfig.get(setting);
         Plugin plugin =
                 converterPlugin(PluginType.HEADER_CONVERTER, setting, config.headerConverter(), connectorConfig);
+        Map<String, Object> settings = converterSettings(setting, name != null, ConverterType.HEADER, connectorConfig);
         HeaderConverter converter = newConverter(plugin, HeaderConverter.class);
-        converter.configure(converterSettings(setting, name != null, ConverterType.HEADER, connectorConfig));
+        PluginScope.run(converter, () -> converter.configure(settings));
         return converter;
     }
 
@@ -294,14 +295,9 @@ public final class ConfiguredPlugins {
                     Boolean.parseBoolean(own.getOrDefault("negate", "false").trim());
             own.remove("negate");
             Transformation<R> transformation = transformation(alias, own);
-            transformation.configure(own);
+            PluginScope.run(transformation, () -> transformation.configure(own));
             Predicate<R> condition = predicate == null ? null : this.<R>predicate(predicate, connectorConfig);
-            links.add(new Transformations.Link<R>(
-                    transformation,
-                    condition,
-                    negate,
-                    PluginProxy.classOf(transformation),
-                    PluginProxy.applyOf(transformation)));
+            links.add(new Transformations.Link<R>(transformation, condition, negate));
         }
         return new Transformations<>(links);
     }
@@ -324,7 +320,7 @@ public final class ConfiguredPlugins {
         Predicate<R> made = plugins.find(PluginType.PREDICATE, own.getOrDefault("type", ""), prefix + "type")
                 .requireVersion(own.get(PluginVersions.SETTING))
                 .newInstance(Predicate.class);
-        made.configure(own);
+        PluginScope.run(made, () -> made.configure(own));
         return made;
     }
 }

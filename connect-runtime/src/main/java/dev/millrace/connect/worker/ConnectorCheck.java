@@ -2,7 +2,6 @@ package dev.millrace.connect.worker;
 
 import dev.millrace.connect.deploy.Diagnostic;
 import dev.millrace.connect.deploy.ValidationMessages;
-import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.worker.answer.ConfigValidation;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
@@ -20,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
@@ -111,14 +109,8 @@ public record ConnectorCheck(
 
     private List<Diagnostic> check(Map<String, Map<String, String>> connectors, Predicate<String> deep) {
         try (Secrets secrets = new Secrets(worker, plugins)) {
-            ConnectorClientConfigOverridePolicy policy = plugins.find(
-                            PluginType.OVERRIDE_POLICY,
-                            worker.clientOverridePolicy(),
-                            WorkerConfig.CLIENT_OVERRIDE_POLICY)
-                    .newInstance(ConnectorClientConfigOverridePolicy.class);
-            policy.configure(worker.withPrefix(""));
             var configured = new ConfiguredPlugins(worker, plugins);
-            var validator = new ConfigValidator(worker, plugins, configured, secrets, new Clients(worker, policy));
+            var validator = new ConfigValidator(worker, plugins, configured, secrets, Clients.of(worker, plugins));
             return problems(connectors, validator, deep);
         } catch (ConfigException e) {
             throw RequestRefusedException.badRequest(e.getMessage());

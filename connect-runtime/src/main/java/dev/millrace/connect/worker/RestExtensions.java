@@ -4,6 +4,7 @@ import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.plugin.Plugin;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.task.PluginScope;
 import jakarta.ws.rs.core.Configurable;
 import java.io.Closeable;
 import java.io.IOException;
@@ -78,10 +79,14 @@ public final class RestExtensions {
 
     synchronized void close() {
         while (!opened.isEmpty()) {
+            Closeable last = opened.pop();
+            ClassLoader before = PluginScope.enter(last);
             try {
-                opened.pop().close();
+                last.close();
             } catch (IOException | RuntimeException | LinkageError e) {
                 LOG.warn("A REST extension does not close. error={}", e.toString());
+            } finally {
+                PluginScope.leave(before);
             }
         }
     }

@@ -7,7 +7,6 @@ import dev.millrace.connect.plan.ConnectorPlan;
 import dev.millrace.connect.plan.TargetState;
 import dev.millrace.connect.plan.WorkId;
 import dev.millrace.connect.plugin.Plugin;
-import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.task.ConnectorLedger;
 import dev.millrace.connect.worker.client.BoundedReader;
@@ -48,7 +47,6 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.connect.connector.policy.ConnectorClientConfigOverridePolicy;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -171,13 +169,7 @@ public final class RunningWorker implements AutoCloseable {
         try {
             Plugins registry = shared != null ? shared : open(opened, ConnectWorker.discoverPlugins(config));
             Secrets secrets = open(opened, new Secrets(config, registry));
-            ConnectorClientConfigOverridePolicy policy = registry.find(
-                            PluginType.OVERRIDE_POLICY,
-                            config.clientOverridePolicy(),
-                            WorkerConfig.CLIENT_OVERRIDE_POLICY)
-                    .newInstance(ConnectorClientConfigOverridePolicy.class);
-            policy.configure(config.withPrefix(""));
-            Clients clients = new Clients(config, policy);
+            Clients clients = Clients.of(config, registry);
             Admin admin = open(opened, clients.storageAdmin());
             var admins = new Admins(
                     admin,

@@ -2,7 +2,6 @@ package dev.millrace.connect.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.millrace.connect.plugin.PluginProxy;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.CopiedSecrets;
@@ -40,7 +39,7 @@ public final class Secrets implements AutoCloseable {
             "env", "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
             "dir", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
 
-    private final List<ConfigProvider> providers;
+    private final Map<String, ConfigProvider> providers;
     private final ProvidedValues provided;
     private final ConfigSecrets configs;
     private final KnownSecrets known = new KnownSecrets();
@@ -49,7 +48,7 @@ public final class Secrets implements AutoCloseable {
         RequestSettings settings = config.requests();
         Map<String, ConfigProvider> byName = providers(config, plugins);
         byName.put(EncryptedValues.NAME, settings.encrypted());
-        providers = List.copyOf(byName.values());
+        providers = Map.copyOf(byName);
         provided = new ProvidedValues(byName);
         configs = new ConfigSecrets(
                 new PasswordSettings(plugins, new PluginCalls(config))::of, settings.encrypted(), settings.masking());
@@ -60,7 +59,7 @@ public final class Secrets implements AutoCloseable {
 
     /** Creates the resolver for configured providers, without plugins and keys. */
     Secrets(Map<String, ConfigProvider> byName) {
-        providers = List.copyOf(byName.values());
+        providers = Map.copyOf(byName);
         provided = new ProvidedValues(byName);
         configs = new ConfigSecrets(config -> Optional.of(Set.of()), new EncryptedValues(""), true);
     }
@@ -78,8 +77,9 @@ public final class Secrets implements AutoCloseable {
                 throw new ConfigException(
                         "config.providers names \"" + name + "\": say its class in " + prefix + "class");
             }
-            ConfigProvider provider = plugins.find(PluginType.CONFIG_PROVIDER, type.toString(), prefix + "class")
-                    .newInstance(ConfigProvider.class);
+            var provider =
+                    new ScopedProvider(plugins.find(PluginType.CONFIG_PROVIDER, type.toString(), prefix + "class")
+                            .newInstance(ConfigProvider.class));
             provider.configure(config.withPrefix(prefix + "param."));
             byName.put(name, provider);
         }
@@ -150,15 +150,12 @@ public final class Secrets implements AutoCloseable {
 
     @Override
     public void close() {
-        for (ConfigProvider provider : providers) {
+        providers.forEach((name, provider) -> {
             try {
                 provider.close();
             } catch (IOException e) {
-                LOG.warn(
-                        "Config provider {} does not close: {}",
-                        PluginProxy.classOf(provider).getName(),
-                        e.getMessage());
+                LOG.warn("Config provider {} does not close: {}", name, e.getMessage());
             }
-        }
+        });
     }
 }

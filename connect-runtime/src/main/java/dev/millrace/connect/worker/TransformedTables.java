@@ -1,5 +1,6 @@
 package dev.millrace.connect.worker;
 
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.task.Transformations;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.rows.connect.Zeros;
@@ -79,7 +80,7 @@ final class TransformedTables {
         try (Transformations<SinkRecord> transformation = plugins.transformations(alone)) {
             SinkRecord madeUp = with(record, zero(record.keySchema()), zero(record.valueSchema()));
             SinkRecord result = transformation.links().get(0).transformation() instanceof TableTransform<SinkRecord> own
-                    ? own.describe(madeUp)
+                    ? PluginScope.call(own, () -> own.describe(madeUp))
                     : transformation.apply(madeUp);
             return result == null ? null : table.withRecord(with(result, null, null));
         } catch (ConnectException e) {

@@ -3,6 +3,7 @@ package dev.millrace.connect.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.millrace.connect.task.PluginScope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,9 +56,9 @@ class PluginClassLoaderTest {
     void a_converter_runs_with_its_own_class_loader() {
         Converter converter = plugins.findAny("Naming").newInstance(Converter.class);
 
-        assertThatThrownBy(() -> converter.configure(Map.of(), false))
+        assertThatThrownBy(() -> PluginScope.run(converter, () -> converter.configure(Map.of(), false)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageEndingWith("own.jar");
-        assertThat(PluginProxy.classOf(converter).getName()).isEqualTo("own.Naming");
+        assertThat(converter.getClass().getName()).isEqualTo("own.Naming");
     }
 }

@@ -18,7 +18,7 @@ class HeaderConversionTest {
     @Test
     void repeated_texts_convert_as_the_converter_has_them() {
         var converter = new SimpleHeaderConverter();
-        var conversion = new HeaderConversion(converter, SimpleHeaderConverter.class);
+        var conversion = new HeaderConversion(converter);
         var random = new Random(1);
         for (int round = 0; round < 300; round++) {
             var sent = new SourceRecord(null, null, "t", null, null);

@@ -9,7 +9,6 @@ final class Links {
     private Links() {}
 
     static <R extends ConnectRecord<R>> Transformations.Link<R> of(Transformation<R> transformation) {
-        return new Transformations.Link<>(
-                transformation, null, false, transformation.getClass(), transformation::apply);
+        return new Transformations.Link<>(transformation, null, false);
     }
 }

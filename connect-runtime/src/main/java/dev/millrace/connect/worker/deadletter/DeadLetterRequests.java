@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.millrace.connect.task.ErrorHeaders;
 import dev.millrace.connect.task.PlainValues;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.worker.ConnectWorker;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.connect.worker.answer.ConnectorType;
@@ -99,8 +100,9 @@ public final class DeadLetterRequests {
             return worker.worker()
                     .plugins()
                     .avroConverter(isKey, queue.owner().config())
-                    .map(converter ->
-                            converter.toConnectData(topic, letter.record().headers(), bytes))
+                    .map(converter -> PluginScope.call(
+                            converter,
+                            () -> converter.toConnectData(topic, letter.record().headers(), bytes)))
                     .<JsonNode>map(data -> TextNode.valueOf(
                             PlainValues.json(data.schema(), data.value()).toString()))
                     .orElseGet(() -> PlainValues.serialized(bytes));

@@ -2,6 +2,7 @@ package dev.millrace.pipeline.plan.shortform;
 
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.pipeline.declaration.Endpoint;
 import dev.millrace.pipeline.declaration.Pipeline;
 import dev.millrace.pipeline.declaration.Place;
@@ -46,7 +47,7 @@ public final class Expressions {
             try (Transformation<?> filter = plugins.find(
                             PluginType.TRANSFORMATION, PACKAGE + "ExpressionFilter", "where")
                     .newInstance(Transformation.class)) {
-                filter.configure(Map.of("condition", "value.id > 0"));
+                PluginScope.run(filter, () -> filter.configure(Map.of("condition", "value.id > 0")));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.millrace.operations.records.format;
 
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.rows.ValueException;
 import dev.millrace.rows.avro.AvroTypes;
 import dev.millrace.rows.value.JsonReader;
@@ -43,7 +44,8 @@ final class AvroEncoder {
         if (value == null) {
             throw new ValueException("is null; send a tombstone for that");
         }
-        return converter.fromConnectData(topic, null, withDefaults(schema, value));
+        Object complete = withDefaults(schema, value);
+        return PluginScope.call(converter, () -> converter.fromConnectData(topic, null, complete));
     }
 
     private static @Nullable Object withDefaults(Schema type, @Nullable Object value) {

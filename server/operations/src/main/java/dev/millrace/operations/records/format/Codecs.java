@@ -3,6 +3,7 @@ package dev.millrace.operations.records.format;
 import dev.millrace.connect.json.ExactJsonConverter;
 import dev.millrace.connect.plugin.PluginType;
 import dev.millrace.connect.plugin.Plugins;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.worker.DefaultRegistry;
 import dev.millrace.schemas.client.Registry;
 import dev.millrace.schemas.client.RegistryConfig;
@@ -86,7 +87,7 @@ public final class Codecs implements AutoCloseable {
         Converter converter = plugins()
                 .find(PluginType.CONVERTER, DefaultRegistry.AVRO_CONVERTER, "")
                 .newInstance(Converter.class);
-        converter.configure(settings(further), part == Part.KEY);
+        PluginScope.run(converter, () -> converter.configure(settings(further), part == Part.KEY));
         return converter;
     }
 

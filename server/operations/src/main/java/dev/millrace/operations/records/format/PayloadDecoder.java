@@ -2,6 +2,7 @@ package dev.millrace.operations.records.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.rows.Causes;
 import dev.millrace.rows.ValueException;
 import dev.millrace.schemas.client.BadRecordException;
@@ -155,7 +156,9 @@ final class PayloadDecoder {
 
     private Decoded avro(String topic, Headers headers, byte[] bytes, int start, SchemaName name) {
         try {
-            return new Decoded(Format.AVRO, avro().toConnectData(topic, headers, bytes), bytes, start, null);
+            Converter converter = avro();
+            SchemaAndValue data = PluginScope.call(converter, () -> converter.toConnectData(topic, headers, bytes));
+            return new Decoded(Format.AVRO, data, bytes, start, null);
         } catch (RetriableException e) {
             types.onOutage(topic, part, name, reason(e));
             throw e;

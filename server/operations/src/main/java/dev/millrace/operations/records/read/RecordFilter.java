@@ -3,6 +3,7 @@ package dev.millrace.operations.records.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.millrace.connect.plugin.PluginType;
+import dev.millrace.connect.task.PluginScope;
 import dev.millrace.connect.worker.RequestRefusedException;
 import dev.millrace.operations.records.format.Codecs;
 import dev.millrace.operations.records.format.Decoded;
@@ -128,7 +129,7 @@ public final class RecordFilter {
                     .find(PluginType.PREDICATE, PLUGIN, "")
                     .newInstance(org.apache.kafka.connect.transforms.predicates.Predicate.class);
             try {
-                cel.configure(Map.of("condition", condition, "sql.rules", true));
+                PluginScope.run(cel, () -> cel.configure(Map.of("condition", condition, "sql.rules", true)));
             } catch (ConfigException e) {
                 throw RequestRefusedException.badRequest(
                         "filter " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
@@ -145,7 +146,7 @@ public final class RecordFilter {
                     headers.add(header.key(), data(RecordDecoder.header(header)));
                 }
             }
-            return cel.test(new SinkRecord(
+            var decoded = new SinkRecord(
                     record.topic(),
                     record.partition(),
                     key.schema(),
@@ -155,7 +156,8 @@ public final class RecordFilter {
                     record.offset(),
                     record.timestamp() < 0 ? null : Long.valueOf(record.timestamp()),
                     record.timestampType(),
-                    headers));
+                    headers);
+            return PluginScope.call(cel, () -> cel.test(decoded));
         }
 
         private static SchemaAndValue data(@Nullable Decoded decoded) {
