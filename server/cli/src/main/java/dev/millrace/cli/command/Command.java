@@ -73,22 +73,31 @@ public abstract class Command {
     }
 
     /** Returns an option with a value that also has a short name, such as {@code -n}. */
-    public static Option valued(char letter, String name, String value, String description) {
-        return Option.builder(String.valueOf(letter))
-                .longOpt(name)
-                .hasArg()
-                .argName(value)
-                .desc(description)
-                .get();
+    public static ValueOption valued(char letter, String name, String value, String description) {
+        return new ValueOption(String.valueOf(letter), name, value, description);
     }
 
     /** Returns an option with a value, such as {@code --set VARIABLE=VALUE}. */
-    public static Option valued(String name, String value, String description) {
-        return Option.builder()
-                .longOpt(name)
-                .hasArg()
-                .argName(value)
-                .desc(description)
-                .get();
+    public static ValueOption valued(String name, String value, String description) {
+        return new ValueOption(null, name, value, description);
+    }
+
+    /** Returns an option that may be given several times. */
+    public static Option repeated(String name, String value, String description) {
+        return valued(name, value, description).repeatable();
+    }
+
+    /** Returns the option for {@link Invocation#wantsJson}. */
+    public static Option output(String description) {
+        return choice("output", "FORMAT", List.of("text", "json"), description + " Default: text.");
+    }
+
+    /** Returns an option whose help starts with its possible values. */
+    public static Option choice(String name, String value, List<String> words, String description) {
+        return valued(name, value, alternatives(words) + ": " + description).oneOf(words);
+    }
+
+    static String alternatives(List<String> words) {
+        return String.join(", ", words).replaceFirst(", ([^,]*)$", " or $1");
     }
 }

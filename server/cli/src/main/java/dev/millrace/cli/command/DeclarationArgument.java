@@ -17,8 +17,7 @@ public final class DeclarationArgument {
     private DeclarationArgument() {}
 
     public static Option setOption() {
-        return Command.valued(
-                "set", "VARIABLE=VALUE", "The value of one of the pipeline's variables. May be given several times.");
+        return Command.repeated("set", "VARIABLE=VALUE", "The value of one of the pipeline's variables.");
     }
 
     /** Returns the variables of a command that has no data folder of its own. */

@@ -46,11 +46,11 @@ public final class DryRunOptions {
                                 "config",
                                 "FILE",
                                 "A server's properties, for the worker's converters, schema registry, plugins and config providers."))
-                .addOption(Command.valued("override", "NAME=VALUE", "A server setting. May be given several times."));
+                .addOption(Command.repeated("override", "NAME=VALUE", "A server setting."));
     }
 
     public static Option pluginPathOption() {
-        return Command.valued("plugin-path", "FOLDER", "A folder with further plugins. May be given several times.");
+        return Command.repeated("plugin-path", "FOLDER", "A folder with further plugins.");
     }
 
     /** Plans with the plugins of the options' worker, and builds the jobs if {@code withJobs} is set. */

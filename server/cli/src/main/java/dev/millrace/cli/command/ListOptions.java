@@ -13,10 +13,11 @@ public final class ListOptions {
     public static Options of(Orders<?> orders) {
         return new Options()
                 .addOption(Command.valued("search", "TEXT", "Only the names that contain this text, in any case."))
-                .addOption(Command.valued(
+                .addOption(Command.choice(
                         "sort",
                         "COLUMN",
-                        choices(orders) + ": the order, with the largest figure first. Default: name."));
+                        orders.columns(),
+                        "the order, with the largest figure first. Default: name."));
     }
 
     public static Predicate<String> search(Invocation invocation) throws UsageException {
@@ -27,12 +28,8 @@ public final class ListOptions {
     public static <T> Comparator<T> order(Invocation invocation, Orders<T> orders) throws UsageException {
         String column = invocation.value("sort").orElse("name");
         if (!orders.columns().contains(column)) {
-            throw new UsageException("--sort " + column + ": expected " + choices(orders));
+            throw new UsageException("--sort " + column + ": expected " + Command.alternatives(orders.columns()));
         }
         return orders.by(column, !column.equals("name"));
-    }
-
-    private static String choices(Orders<?> orders) {
-        return String.join(", ", orders.columns()).replaceFirst(", ([^,]*)$", " or $1");
     }
 }

@@ -20,9 +20,7 @@ public abstract class ResultCommand extends Command {
 
     @Override
     public Options options() {
-        return ownOptions()
-                .addOption(
-                        Command.valued("output", "FORMAT", "text or json: how the result is printed. Default: text."));
+        return ownOptions().addOption(Command.output("how the result is printed."));
     }
 
     @Override

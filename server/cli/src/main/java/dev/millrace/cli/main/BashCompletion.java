@@ -8,6 +8,7 @@ import org.apache.commons.cli.Option;
 
 /** Describes the commands to {@code completion.bash}. */
 final class BashCompletion extends CompletionScript {
+    static final String DIRECTIVE = "# shellcheck shell=bash";
 
     BashCompletion() {
         super("bash");
@@ -15,7 +16,7 @@ final class BashCompletion extends CompletionScript {
 
     @Override
     String firstLine() {
-        return "# shellcheck shell=bash";
+        return DIRECTIVE;
     }
 
     @Override

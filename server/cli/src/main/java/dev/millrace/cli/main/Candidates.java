@@ -1,18 +1,13 @@
 package dev.millrace.cli.main;
 
 import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.ValueOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.commons.cli.Option;
 
-/** The words that a shell offers for a value. They follow from the value's name and description in the help. */
+/** The words that a shell offers for a value. They are an option's choices, or follow from the value's name. */
 sealed interface Candidates {
-
-    /** Finds the choices at the start of a description such as {@code text or json: the format}, or {@code One of a, b.} */
-    Pattern CHOICES = Pattern.compile("^(?:([a-z-]+(?:, [a-z-]+)* or [a-z-]+)|One of ([\\w-]+(?:, [\\w-]+)+))[:.]");
 
     /** Candidates that need no further facts. */
     enum Plain implements Candidates {
@@ -27,10 +22,8 @@ sealed interface Candidates {
     record Names(String kind) implements Candidates {}
 
     static Candidates of(Option option) {
-        Matcher choices = CHOICES.matcher(option.getDescription());
-        if (choices.find()) {
-            String words = Objects.requireNonNullElse(choices.group(1), choices.group(2));
-            return new Words(List.of(words.split(", | or ", -1)));
+        if (option instanceof ValueOption valued && !valued.choices().isEmpty()) {
+            return new Words(valued.choices());
         }
         return option.getLongOpt().equals("deployment") ? new Names("deployments") : named(option.getArgName());
     }

@@ -82,7 +82,7 @@ abstract class CompletionScript {
 
     private static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(CompletionScript.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# shellcheck shell=bash\n", "");
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace(BashCompletion.DIRECTIVE + "\n", "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

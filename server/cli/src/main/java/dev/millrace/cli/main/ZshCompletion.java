@@ -1,5 +1,6 @@
 package dev.millrace.cli.main;
 
+import dev.millrace.cli.command.ValueOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ final class ZshCompletion extends CompletionScript {
     }
 
     private static Stream<String> option(Option option) {
-        String repeats = option.getDescription().contains("several times") ? "*" : "";
+        String repeats = option instanceof ValueOption valued && valued.isRepeatable() ? "*" : "";
         String help = "[" + escaped(summary(option.getDescription())) + "]";
         return names(option)
                 .map(name -> repeats

@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -49,15 +50,20 @@ import org.apache.kafka.common.utils.SecurityUtils;
 final class AclOptions {
 
     private static final String ANY = "*";
+    private static final List<ResourceType> RESOURCES = List.of(TOPIC, GROUP, TRANSACTIONAL_ID, CLUSTER);
+    private static final List<String> OPERATIONS = Stream.of(AclOperation.values())
+            .filter(operation ->
+                    RESOURCES.stream().anyMatch(type -> possible(type).contains(operation)))
+            .map(Right::word)
+            .toList();
 
     private AclOptions() {}
 
     static Options resources() {
         return new Options()
-                .addOption(
-                        Command.valued("topic", "TOPIC", "A topic, or '*'. Each resource may be given several times."))
-                .addOption(Command.valued("group", "GROUP", "A consumer group, or '*'."))
-                .addOption(Command.valued("transactional-id", "ID", "A transactional id, or '*'."))
+                .addOption(Command.repeated("topic", "TOPIC", "A topic, or '*'."))
+                .addOption(Command.repeated("group", "GROUP", "A consumer group, or '*'."))
+                .addOption(Command.repeated("transactional-id", "ID", "A transactional id, or '*'."))
                 .addOption(Command.flag("cluster", "The cluster itself."));
     }
 
@@ -65,11 +71,8 @@ final class AclOptions {
         return new Options()
                 .addOption(Command.flag("producer", "Write the topics, and use the transactional ids."))
                 .addOption(Command.flag("consumer", "Read the topics, and join the groups."))
-                .addOption(Command.valued(
-                        "operation",
-                        "NAME,...",
-                        "One of read, write, create, delete, alter, describe, describe-configs, alter-configs,"
-                                + " cluster-action, idempotent-write, two-phase-commit, all."))
+                .addOption(Command.valued("operation", "NAME,...", "One of " + String.join(", ", OPERATIONS) + ".")
+                        .oneOf(OPERATIONS))
                 .addOptions(resources())
                 .addOption(Command.flag("prefix", "The names are prefixes."))
                 .addOption(Command.valued("host", "ADDRESS", "Only for clients at this IP address."))
@@ -155,28 +158,30 @@ final class AclOptions {
     private static AclOperation operation(String word, ResourceType type) throws UsageException {
         AclOperation operation =
                 SecurityUtils.operation(word.strip().replaceAll("[-_]", "").toUpperCase(Locale.ROOT));
-        List<AclOperation> possible =
-                switch (type) {
-                    case TOPIC ->
-                        List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS, ALL);
-                    case GROUP -> List.of(READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS, ALL);
-                    case TRANSACTIONAL_ID -> List.of(WRITE, DESCRIBE, TWO_PHASE_COMMIT, ALL);
-                    default ->
-                        List.of(
-                                CREATE,
-                                ALTER,
-                                DESCRIBE,
-                                DESCRIBE_CONFIGS,
-                                ALTER_CONFIGS,
-                                CLUSTER_ACTION,
-                                IDEMPOTENT_WRITE,
-                                ALL);
-                };
+        List<AclOperation> possible = possible(type);
         if (!possible.contains(operation)) {
             throw new UsageException("--operation " + word + ": --" + Right.word(type) + " takes "
                     + possible.stream().map(Right::word).collect(Collectors.joining(", ")));
         }
         return operation;
+    }
+
+    private static List<AclOperation> possible(ResourceType type) {
+        return switch (type) {
+            case TOPIC -> List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS, ALL);
+            case GROUP -> List.of(READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS, ALL);
+            case TRANSACTIONAL_ID -> List.of(WRITE, DESCRIBE, TWO_PHASE_COMMIT, ALL);
+            default ->
+                List.of(
+                        CREATE,
+                        ALTER,
+                        DESCRIBE,
+                        DESCRIBE_CONFIGS,
+                        ALTER_CONFIGS,
+                        CLUSTER_ACTION,
+                        IDEMPOTENT_WRITE,
+                        ALL);
+        };
     }
 
     /** Returns the address in Java's form, since a broker compares the text. */

@@ -35,8 +35,7 @@ public final class ClusterRebalanceCommand extends ClusterCommand {
                         "replication-factor",
                         "NUMBER",
                         "The number of replicas for all topics. Default: each keeps its number."))
-                .addOption(Command.valued(
-                        "without", "ID", "Move all replicas off this broker. May be given several times."))
+                .addOption(Command.repeated("without", "ID", "Move all replicas off this broker."))
                 .addOption(Command.valued(
                         "throttle", "BYTES", "The limit for copying, per second and broker. Default: none."))
                 .addOption(Command.flag("dry-run", "Show the moves and change nothing."))

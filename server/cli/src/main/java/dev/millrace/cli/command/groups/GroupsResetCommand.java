@@ -39,9 +39,8 @@ public final class GroupsResetCommand extends BrokerCommand {
                         .addOption(Command.valued("to", "PLACE", "The new position: " + Place.FORMS + "."))
                         .addOption(Command.valued(
                                 "shift", "NUMBER", "The distance from the present offsets: " + Place.SHIFTS + ".")))
-                .addOption(Command.valued(
-                        "topic", "TOPIC", "Only this topic. May be given several times. Default: those with offsets."))
-                .addOption(Command.valued("partition", "NUMBER", "Only this partition. May be given several times."))
+                .addOption(Command.repeated("topic", "TOPIC", "Only this topic. Default: those with offsets."))
+                .addOption(Command.repeated("partition", "NUMBER", "Only this partition."))
                 .addOption(Command.dryRun());
     }
 

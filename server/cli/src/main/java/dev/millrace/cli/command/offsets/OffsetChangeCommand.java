@@ -45,10 +45,8 @@ abstract class OffsetChangeCommand extends RestCommand {
     }
 
     static Options withChoice(Options options) {
-        return options.addOption(
-                        Command.valued("topic", "TOPIC", "Only this topic of a sink. May be given several times."))
-                .addOption(Command.valued(
-                        "partition", "NUMBER", "Only this partition of a sink. May be given several times."));
+        return options.addOption(Command.repeated("topic", "TOPIC", "Only this topic of a sink."))
+                .addOption(Command.repeated("partition", "NUMBER", "Only this partition of a sink."));
     }
 
     static PartitionChoice choice(Invocation invocation) throws UsageException {

@@ -41,8 +41,7 @@ public final class OperationCommand extends RestCommand {
     protected Options ownOptions() {
         var options = new Options();
         if (!name().equals("recompute")) {
-            options.addOption(
-                    Command.valued("table", "NAME", "Only this table. May be given several times. Default: all."));
+            options.addOption(Command.repeated("table", "NAME", "Only this table. Default: all."));
         }
         if (name().equals("verify")) {
             options.addOption(Command.flag("repair", "Mend the differences in the targets."));

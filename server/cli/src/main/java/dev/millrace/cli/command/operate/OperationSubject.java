@@ -46,11 +46,9 @@ public final class OperationSubject {
     public static Options options() {
         return new Options()
                 .addOption(Prompts.yes())
-                .addOption(Command.valued(
-                        "set", "VARIABLE=VALUE", "A variable that the run had. May be given several times."))
+                .addOption(Command.repeated("set", "VARIABLE=VALUE", "A variable that the run had."))
                 .addOption(Command.valued("data", "FOLDER", "The data folder that the run had."))
-                .addOption(Command.valued(
-                        "override", "KEY=VALUE", "A setting that the run's server had. May be given several times."))
+                .addOption(Command.repeated("override", "KEY=VALUE", "A setting that the run's server had."))
                 .addOption(Command.valued("bootstrap-servers", "HOST:PORT,...", "The cluster that the run had."));
     }
 

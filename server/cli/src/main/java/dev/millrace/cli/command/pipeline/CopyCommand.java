@@ -86,8 +86,7 @@ public final class CopyCommand extends Command {
                 .addOption(Command.flag("dry-run", "Print the pipeline, and copy nothing."))
                 .addOption(
                         Command.valued("data", "FOLDER", "Where each copy has a folder for its data. Default: ./data."))
-                .addOption(
-                        Command.valued("output", "FORMAT", "text or json: how the summary is printed. Default: text."));
+                .addOption(Command.output("how the summary is printed."));
     }
 
     @Override

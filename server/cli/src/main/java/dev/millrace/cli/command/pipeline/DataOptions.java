@@ -36,14 +36,13 @@ final class DataOptions {
     /** Returns the options for the type and the settings of the end {@code from} or {@code to}. */
     static Options choiceOptions(String end, String argument) {
         return new Options()
-                .addOption(Command.valued(
+                .addOption(Command.choice(
                         end + "-type",
                         "TYPE",
-                        "csv, jsonl or parquet: the files of " + argument + ", if its name does not tell."))
-                .addOption(Command.valued(
-                        end + "-config",
-                        "SETTING=VALUE",
-                        "A setting of the connector for " + argument + ". May be given several times."));
+                        List.of("csv", "jsonl", "parquet"),
+                        "the files of " + argument + ", if its name does not tell."))
+                .addOption(Command.repeated(
+                        end + "-config", "SETTING=VALUE", "A setting of the connector for " + argument + "."));
     }
 
     static Location location(String argument, Invocation invocation) throws UsageException {

@@ -69,21 +69,13 @@ public final class RunCommand extends Command {
                 .addOptions(RunVerification.options())
                 .addOption(Command.flag(
                         "open", "Open the console in a browser, and keep the server up after the end, until Ctrl-C."))
-                .addOption(Command.valued(
+                .addOption(Command.repeated(
                         "override",
                         "KEY=VALUE",
-                        "A setting of the server or, behind connect., of the Connect worker that this run starts. May be given"
-                                + " several times."))
-                .addOption(
-                        Command.valued(
-                                "only",
-                                "NAME[,NAME...]",
-                                "Run only these connectors and jobs here; the others run elsewhere. May be given several times."))
-                .addOption(
-                        Command.valued(
-                                "output",
-                                "FORMAT",
-                                "text or json: how the summary is printed. JSON has parts, errors and verification. Default: text."));
+                        "A setting of the server or, behind connect., of the Connect worker that this run starts."))
+                .addOption(Command.repeated(
+                        "only", "NAME[,NAME...]", "Run only these connectors and jobs here; the others run elsewhere."))
+                .addOption(Command.output("how the summary is printed. JSON has parts, errors and verification."));
     }
 
     @Override

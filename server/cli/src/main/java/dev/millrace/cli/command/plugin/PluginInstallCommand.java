@@ -34,11 +34,11 @@ public final class PluginInstallCommand extends ResultCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.valued(
+                .addOption(Command.repeated(
                         "repository",
                         "URL",
-                        "A repository's URL or folder, ID::URL for a login in Maven's settings, or central. May be given"
-                                + " several times. Default: Maven Central, and the repositories of the settings."))
+                        "A repository's URL or folder, ID::URL for a login in Maven's settings, or central."
+                                + " Default: Maven Central, and the repositories of the settings."))
                 .addOption(Command.valued(
                         "settings",
                         "FILE",

@@ -49,16 +49,17 @@ public final class ProduceCommand extends ResultCommand {
                                 "key-separator",
                                 "TEXT",
                                 "Each line is a key, this text, and a value. \\t is a tab.")))
-                .addOption(Command.valued(
-                        'H', "header", "NAME=VALUE", "A header of each record. May be given several times."))
+                .addOption(Command.valued('H', "header", "NAME=VALUE", "A header of each record.")
+                        .repeatable())
                 .addOptionGroup(new OptionGroup()
                         .addOption(Command.valued('p', "partition", "NUMBER", "The partition. Default: by the key."))
                         .addOption(Command.flag(
                                 "keep-partitions", "Send records from tail to the partitions that they were in.")))
-                .addOption(Command.valued(
+                .addOption(Command.choice(
                         "input",
                         "KIND",
-                        "values or records: records are lines of tail --output json. Default: by the first line.")));
+                        List.of("values", "records"),
+                        "records are lines of tail --output json. Default: by the first line.")));
     }
 
     @Override

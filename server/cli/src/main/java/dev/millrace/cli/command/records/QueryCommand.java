@@ -38,8 +38,7 @@ public final class QueryCommand extends Command {
                 .addOption(Command.valued(
                         "table", "TOPIC", "The last record of each key is a row. Default for a compacted topic."))
                 .addOption(Command.valued("events", "TOPIC", "Each record is a row. Default for any other topic."))
-                .addOption(Command.valued(
-                        "output", "FORMAT", "text or json: json prints an object for each row. Default: text."));
+                .addOption(Command.output("json prints an object for each row."));
         return BrokerOptions.addTo(options).addOption(RegistryOptions.url());
     }
 

@@ -61,10 +61,7 @@ public final class TailCommand extends Command {
                 .addOption(Command.valued(
                         "filter", "CEL", "Only the records for which this holds, such as 'value.amount > 100'."))
                 .addOption(Command.flag("uncommitted", "Also the records of open and aborted transactions."))
-                .addOption(Command.valued(
-                        "output",
-                        "FORMAT",
-                        "text or json: json prints JSON Lines, which produce reads. Default: text."));
+                .addOption(Command.output("json prints JSON Lines, which produce reads."));
         return TopicAccess.addOptions(options);
     }
 

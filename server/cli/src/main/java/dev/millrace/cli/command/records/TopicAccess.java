@@ -54,9 +54,9 @@ final class TopicAccess {
     }
 
     static Options addOptions(Options options) {
-        String formats = "One of " + Format.names() + ". Default: auto.";
-        options.addOption(Command.valued("key-format", "FORMAT", formats))
-                .addOption(Command.valued("value-format", "FORMAT", formats));
+        String formats = "One of " + String.join(", ", Format.names()) + ". Default: auto.";
+        options.addOption(Command.valued("key-format", "FORMAT", formats).oneOf(Format.names()))
+                .addOption(Command.valued("value-format", "FORMAT", formats).oneOf(Format.names()));
         return BrokerOptions.addTo(options).addOption(RegistryOptions.url());
     }
 

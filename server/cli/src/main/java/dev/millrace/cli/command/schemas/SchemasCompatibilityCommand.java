@@ -24,7 +24,8 @@ public final class SchemasCompatibilityCommand extends SchemasCommand {
     protected Options ownOptions() {
         return new Options()
                 .addOptionGroup(new OptionGroup()
-                        .addOption(Command.valued("set", "LEVEL", "One of " + String.join(", ", Subjects.LEVELS) + "."))
+                        .addOption(Command.valued("set", "LEVEL", "One of " + String.join(", ", Subjects.LEVELS) + ".")
+                                .oneOf(Subjects.LEVELS))
                         .addOption(Command.flag(
                                 "reset", "Delete the subject's config, so that the registry's level holds.")));
     }

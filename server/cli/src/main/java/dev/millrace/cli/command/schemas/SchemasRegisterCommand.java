@@ -33,12 +33,13 @@ public final class SchemasRegisterCommand extends SchemasCommand {
         return new Options()
                 .addOption(Command.flag(
                         "dry-run", "Only check the compatibility. The status is 1 if the subject would refuse it."))
-                .addOption(Command.valued(
-                        "reference",
-                        "TYPE=SUBJECT:VERSION",
-                        "A type that another subject defines. May be given several times."))
-                .addOption(Command.valued(
-                        "type", "TYPE", "avro, json or protobuf: Millrace's registry takes only Avro. Default: avro."));
+                .addOption(
+                        Command.repeated("reference", "TYPE=SUBJECT:VERSION", "A type that another subject defines."))
+                .addOption(Command.choice(
+                        "type",
+                        "TYPE",
+                        List.of("avro", "json", "protobuf"),
+                        "Millrace's registry takes only Avro. Default: avro."));
     }
 
     @Override

@@ -25,8 +25,8 @@ public final class SecureRenewCommand extends SecureCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.valued("node", "ID", "This node. May be given several times."))
-                .addOption(Command.valued("client", "USER", "This client. May be given several times."))
+                .addOption(Command.repeated("node", "ID", "This node."))
+                .addOption(Command.repeated("client", "USER", "This client."))
                 .addOption(Command.valued("hosts", "HOST,...", "Other names and addresses for one --node."))
                 .addOption(daysOption());
     }

@@ -44,8 +44,7 @@ public final class TopCommand extends Command {
                                 "interval",
                                 "SECONDS",
                                 "The pause between two frames. Default: " + INTERVAL_SECONDS + "."))
-                        .addOption(Command.valued(
-                                "output", "FORMAT", "text or json: json is one frame with all rows. Default: text.")))
+                        .addOption(Command.output("json is one frame with all rows.")))
                 .addOption(RestCommand.urlOption());
     }
 

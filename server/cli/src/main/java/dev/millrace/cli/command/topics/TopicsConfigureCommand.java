@@ -30,9 +30,8 @@ public final class TopicsConfigureCommand extends BrokerCommand {
     @Override
     protected Options ownOptions() {
         return new Options()
-                .addOption(Command.valued("set", "SETTING=VALUE", "A new value. May be given several times."))
-                .addOption(Command.valued(
-                        "unset", "SETTING", "A setting that returns to its default. May be given several times."))
+                .addOption(Command.repeated("set", "SETTING=VALUE", "A new value."))
+                .addOption(Command.repeated("unset", "SETTING", "A setting that returns to its default."))
                 .addOption(Command.dryRun());
     }
 

@@ -33,10 +33,7 @@ public final class TopicsCreateCommand extends BrokerCommand {
                 .addOption(Command.valued("partitions", "NUMBER", "The number of partitions. Default: the broker's."))
                 .addOption(Command.valued(
                         "replication-factor", "NUMBER", "The replicas of each partition. Default: the broker's."))
-                .addOption(Command.valued(
-                        "set",
-                        "SETTING=VALUE",
-                        "A setting, such as retention.ms=86400000. May be given several times."))
+                .addOption(Command.repeated("set", "SETTING=VALUE", "A setting, such as retention.ms=86400000."))
                 .addOption(Command.dryRun());
     }
 

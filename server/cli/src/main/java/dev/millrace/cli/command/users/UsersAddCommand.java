@@ -31,9 +31,13 @@ public final class UsersAddCommand extends AccountsCommand {
     @Override
     protected Options ownOptions() {
         return NewPassword.options()
-                .addOption(Command.valued("role", "ROLE", "look, operate or administer: for the console and REST."))
+                .addOption(Command.choice(
+                        "role", "ROLE", List.of("look", "operate", "administer"), "for the console and REST."))
                 .addOption(Command.valued(
-                        "mechanism", "NAME", "One of SCRAM-SHA-512, SCRAM-SHA-256. Default: yours, or the first."));
+                                "mechanism",
+                                "NAME",
+                                "One of SCRAM-SHA-512, SCRAM-SHA-256. Default: yours, or the first.")
+                        .oneOf(List.of("SCRAM-SHA-512", "SCRAM-SHA-256")));
     }
 
     @Override

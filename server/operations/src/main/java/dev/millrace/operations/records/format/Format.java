@@ -3,8 +3,8 @@ package dev.millrace.operations.records.format;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.millrace.connect.worker.RequestRefusedException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The encodings of a key, a value or a header. */
@@ -33,12 +33,12 @@ public enum Format {
         return Arrays.stream(values())
                 .filter(format -> format.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        RequestRefusedException.badRequest("there is no format " + name + ": expected " + names()));
+                .orElseThrow(() -> RequestRefusedException.badRequest(
+                        "there is no format " + name + ": expected " + String.join(", ", names())));
     }
 
-    public static String names() {
-        return Arrays.stream(values()).map(Format::toString).collect(Collectors.joining(", "));
+    public static List<String> names() {
+        return Arrays.stream(values()).map(Format::toString).toList();
     }
 
     /** Returns whether the text of this format is a JSON document. */
