@@ -64,7 +64,7 @@ class ProblemsTest {
             entry("Expression|SyntaxMistakes", "CEL"),
             entry("S3Failures", "the AWS SDK"),
             entry("Attempts|BulkOutcomes|Faults|RefusedException", "Elasticsearch"),
-            entry("\\w+Dialect|H2Message|Transactions", "its database"));
+            entry("\\w+Dialect|H2Message", "its database"));
 
     /** The files that search any message for a text from elsewhere, and know none of its words. */
     private static final Map<String, String> SEARCHES = Map.of(
@@ -73,11 +73,6 @@ class ProblemsTest {
             "Manual", "the manual's pages and quotes",
             "RepeatCounts", "digits, to count similar lines of the log",
             "Text", "the problem that a wrapping exception quotes");
-
-    /** The files that read our own output, where that is no problem's message. */
-    private static final Map<String, String> OUTPUT_READERS = Map.of(
-            "Candidates|CompletionScript|ZshCompletion", "the help of options, from which a shell's script is made",
-            "StartWatch", "the start of a detached node, which has only its log until it listens");
 
     private static final Map<Path, String> SOURCES = new TreeMap<>();
     private static final Set<String> SETTINGS = new HashSet<>();
@@ -141,8 +136,7 @@ class ProblemsTest {
                 .filter(path -> !path.startsWith("streams-sql") && !path.startsWith("connectors/jdbc"));
 
         assertThat(Stream.concat(files("", PARSING, call -> true).stream(), withPhrases))
-                .filteredOn(
-                        path -> !isAmong(ADAPTERS, path) && !isAmong(SEARCHES, path) && !isAmong(OUTPUT_READERS, path))
+                .filteredOn(path -> !isAmong(ADAPTERS, path) && !isAmong(SEARCHES, path))
                 .as("read the code and the terms of Problem.from(exception)")
                 .isEmpty();
     }

@@ -6,8 +6,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the operator every few seconds why a node is waiting. One thread at a time. */
-final class WaitLog {
-    private static final Logger LOG = LoggerFactory.getLogger(WaitLog.class);
+public final class WaitLog {
+    /** Has no other lines, so a process can pass them on to its launcher. */
+    public static final Logger LOG = LoggerFactory.getLogger(WaitLog.class);
+
     private static final long INTERVAL_MS = 5_000;
 
     private final Loop loop;

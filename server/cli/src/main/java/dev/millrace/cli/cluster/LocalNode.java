@@ -29,6 +29,10 @@ record LocalNode(int id, Path folder) {
         return folder.resolve("server.log");
     }
 
+    StartReport startReport() {
+        return new StartReport(folder);
+    }
+
     private Path pidFile() {
         return folder.resolve("server.pid");
     }
@@ -41,7 +45,10 @@ record LocalNode(int id, Path folder) {
         }
         long logPosition =
                 Files.size(Files.writeString(log(), "", StandardOpenOption.CREATE, StandardOpenOption.APPEND));
-        Process shell = new ProcessBuilder("bash", "-c", DETACH, "bash", launcher.toString(), "server", file.toString())
+        startReport().clear();
+        String report = "--report-start=" + folder;
+        Process shell = new ProcessBuilder(
+                        "bash", "-c", DETACH, "bash", launcher.toString(), "server", file.toString(), report)
                 .directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();

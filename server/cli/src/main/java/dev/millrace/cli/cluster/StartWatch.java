@@ -1,5 +1,6 @@
 package dev.millrace.cli.cluster;
 
+import dev.millrace.cli.cluster.StartReport.State;
 import dev.millrace.server.UserError;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,11 +10,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Follows the logs of starting nodes, and reports why they wait and when they are ready. */
+/** Follows starting nodes, and reports why they wait and when they are ready. */
 final class StartWatch {
 
-    private static final String READY = "millrace ready";
-    private static final String WAITING = "Waiting to ";
     private static final long POLL_MS = 100;
     private static final long SECONDS_MAX = 180;
 
@@ -44,19 +43,19 @@ final class StartWatch {
     }
 
     private boolean isReady(LocalNode node) throws IOException {
-        boolean ended = node.process().isEmpty();
-        List<String> lines = node.startOutput();
-        if (ended) {
-            String cause =
-                    lines.isEmpty() ? "no output" : lines.get(lines.size() - 1).replaceFirst("^millrace: ", "");
+        StartReport report = node.startReport();
+        if (node.process().isEmpty()) {
+            // The launcher and the JVM tell their own failures only in the log.
+            List<String> failure = report.lines(State.FAILED);
+            List<String> lines = failure.isEmpty() ? node.startOutput() : failure;
+            String cause = lines.isEmpty() ? "no output" : lines.get(lines.size() - 1);
             throw new UserError("node " + node.id() + " has ended: " + cause + " (see " + node.log()
                     + "; other nodes run until 'millrace cluster stop')");
         }
-        lines.stream()
-                .filter(line -> line.contains(WAITING))
-                .map(line -> "node " + node.id() + ": " + line.substring(line.indexOf(WAITING)))
+        report.lines(State.WAITING).stream()
+                .map(line -> "node " + node.id() + ": " + line)
                 .filter(reported::add)
                 .forEach(progress);
-        return lines.stream().anyMatch(line -> line.startsWith(READY));
+        return !report.lines(State.READY).isEmpty();
     }
 }

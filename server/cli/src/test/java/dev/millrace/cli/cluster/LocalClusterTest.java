@@ -23,7 +23,7 @@ class LocalClusterTest {
     private final List<String> progress = new ArrayList<>();
     private final int port = FreePorts.firstOf(4);
     private final HttpPorts http = new HttpPorts(FreePorts.firstOf(2), HttpPorts.Kind.HTTP);
-    private String script = "echo 'WARNING Waiting to find the cluster'; echo 'millrace ready'; exec sleep 600";
+    private String script = "echo 'Waiting to find the cluster' >start.waiting; echo >start.ready; exec sleep 600";
 
     private Path data() {
         return folder.resolve("my cluster");
@@ -63,7 +63,14 @@ class LocalClusterTest {
     void reports_the_last_line_of_a_node_that_was_ready_in_an_earlier_run() throws Exception {
         start(1);
         cluster().stop(null);
-        script = "echo 'millrace: a wrong setting'";
+        script = "echo 'a wrong setting'";
+
+        assertThatThrownBy(() -> start(1)).hasMessageStartingWith("node 1 has ended: a wrong setting");
+    }
+
+    @Test
+    void prefers_the_failure_that_a_node_reports_to_its_last_line() {
+        script = "echo 'a wrong setting' >start.failed; echo 'closed'";
 
         assertThatThrownBy(() -> start(1)).hasMessageStartingWith("node 1 has ended: a wrong setting");
     }

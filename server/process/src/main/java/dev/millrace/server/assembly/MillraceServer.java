@@ -1,6 +1,7 @@
 package dev.millrace.server.assembly;
 
 import dev.millrace.broker.BrokerConfig;
+import dev.millrace.broker.membership.WaitLog;
 import dev.millrace.connect.plugin.Plugins;
 import dev.millrace.connect.secret.KnownSecrets;
 import dev.millrace.connect.worker.ConnectWorker;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
@@ -161,6 +163,14 @@ public final class MillraceServer implements AutoCloseable {
         return Optional.of(() -> file.isEmpty()
                 ? BrokerConfig.parse(settings.broker()).logDirs().get(0).resolve("audit.log")
                 : Path.of(file));
+    }
+
+    /** Sets the receiver of the lines that tell why a node of this process waits for its cluster. */
+    public static void onWait(Consumer<String> listener) {
+        java.util.logging.Logger.getLogger(WaitLog.LOG.getName()).setFilter(wait -> {
+            listener.accept(wait.getMessage());
+            return true;
+        });
     }
 
     /** Returns the settings of the Connect worker of such a server. */

@@ -1,6 +1,9 @@
 package dev.millrace.cli.command.server;
 
+import dev.millrace.cli.cluster.StartReport;
+import dev.millrace.cli.cluster.StartReport.State;
 import dev.millrace.cli.command.Command;
+import dev.millrace.cli.command.ErrorLine;
 import dev.millrace.cli.command.Invocation;
 import dev.millrace.cli.command.UsageException;
 import dev.millrace.server.UserError;
@@ -13,6 +16,7 @@ import dev.millrace.server.logging.Logs;
 import dev.millrace.server.logging.StopHook;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,12 +41,28 @@ public final class ServerCommand extends Command {
     @Override
     public Options options() {
         return new Options()
+                .addOption(Command.repeated("override", "KEY=VALUE", "A setting that goes before the file."))
                 .addOption(Command.valued(
-                        "override", "KEY=VALUE", "A setting that goes before the file. May be given several times."));
+                        "report-start",
+                        "FOLDER",
+                        "Used by cluster start: the folder for the files that tell how far the start is."));
     }
 
     @Override
     public int execute(Invocation invocation) throws UsageException, InterruptedException {
+        Optional<StartReport> report =
+                invocation.value("report-start").map(Path::of).map(StartReport::new);
+        report.ifPresent(to -> MillraceServer.onWait(line -> to.add(State.WAITING, line)));
+        try {
+            return serve(invocation, report);
+        } catch (RuntimeException e) {
+            report.ifPresent(to -> to.add(State.FAILED, String.join(" ", ErrorLine.lines(e))));
+            throw e;
+        }
+    }
+
+    private static int serve(Invocation invocation, Optional<StartReport> report)
+            throws UsageException, InterruptedException {
         Path file = invocation.argument().map(Path::of).orElse(null);
         ServerConfig settings = ServerConfig.load(file, invocation.values("override"));
         for (String key : settings.workerKeysWithoutPrefix()) {
@@ -67,6 +87,7 @@ public final class ServerCommand extends Command {
         invocation.out().println(readyLine(server, settings));
         server.consoleAddress().ifPresent(address -> invocation.out().println("console at " + address));
         invocation.out().flush();
+        report.ifPresent(to -> to.add(State.READY, server.bootstrapServers()));
         server.failure().thenAccept(reason -> {
             failure.set(reason);
             closed.countDown();
