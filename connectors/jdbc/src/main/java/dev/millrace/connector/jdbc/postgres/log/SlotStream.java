@@ -7,6 +7,7 @@ import java.sql.SQLTransientException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyDual;
@@ -33,6 +34,14 @@ final class SlotStream {
 
     /** A longer read has waited for the server. */
     private static final long BUFFERED_READ_NS = 50_000;
+
+    /** A backlog is read in bunches too, since waking two threads for each message costs more than decoding it. */
+    private static final long BACKLOG_PAUSE_NS = 500_000;
+
+    /** So many messages without a gap of {@link #BACKLOG_GAP_NS} are a backlog. */
+    private static final int BACKLOG_MESSAGES = 100;
+
+    private static final long BACKLOG_GAP_NS = 2_000_000;
 
     private final CopyDual copy;
     private final Queue<byte[]> queue = new ArrayDeque<>();
@@ -63,6 +72,7 @@ final class SlotStream {
 
     private void receive() {
         try {
+            long unbroken = 0;
             for (long changeAtNs = System.nanoTime(); ; ) {
                 long startNs = System.nanoTime();
                 byte[] message = copy.readFromCopy();
@@ -71,6 +81,7 @@ final class SlotStream {
                 }
                 boolean isKeepalive = message[0] == 'k';
                 long nowNs = System.nanoTime();
+                unbroken = nowNs - changeAtNs < BACKLOG_GAP_NS ? unbroken + 1 : 0;
                 changeAtNs = isKeepalive ? changeAtNs : nowNs;
                 while (!add(message)) {
                     sendStatus();
@@ -79,7 +90,10 @@ final class SlotStream {
                 if (isAsked || nowNs - statusAtNs > TimeUnit.MILLISECONDS.toNanos(STATUS_MS)) {
                     sendStatus();
                 }
-                if (nowNs - startNs > BUFFERED_READ_NS) {
+                boolean hasWaited = nowNs - startNs > BUFFERED_READ_NS;
+                if (hasWaited && unbroken > BACKLOG_MESSAGES) {
+                    LockSupport.parkNanos(BACKLOG_PAUSE_NS);
+                } else if (hasWaited) {
                     TimeUnit.MILLISECONDS.sleep(
                             Math.min(PAUSE_MS_MAX, TimeUnit.NANOSECONDS.toMillis(nowNs - changeAtNs) / IDLE_PER_PAUSE));
                 }
