@@ -29,6 +29,9 @@ public final class Snapshot {
     private final String topic;
     private final Scratch scratch;
     private final MessageDigest digest = Difference.newDigest();
+    /** The digest takes a few long pieces much faster than many short ones. */
+    private final ByteBuffer undigested = ByteBuffer.allocate(2 << 10);
+
     private final List<Long> blocks = new ArrayList<>();
 
     private BinaryOutput open = new BinaryOutput();
@@ -54,24 +57,41 @@ public final class Snapshot {
 
     /** Adds a row to the {@link #digest} only. */
     public void note(ProducerRecord<byte[], byte[]> row) {
-        digest.update(ByteBuffer.allocate(2 * Integer.BYTES)
+        reserve(2 * Integer.BYTES)
                 .putInt(row.key() == null ? -1 : row.key().length)
-                .putInt(row.value().length)
-                .array());
+                .putInt(row.value().length);
         if (row.key() != null) {
-            digest.update(row.key());
+            note(row.key());
         }
-        digest.update(MirrorRecords.content(row.value(), row.headers()));
+        note(MirrorRecords.content(row.value(), row.headers()));
         isEmpty = false;
+    }
+
+    private void note(byte[] bytes) {
+        if (reserve(bytes.length).remaining() >= bytes.length) {
+            undigested.put(bytes);
+        } else {
+            digest.update(bytes);
+        }
+    }
+
+    /** Empties the buffer into the digest, unless it has room for so many bytes. */
+    private ByteBuffer reserve(int bytes) {
+        if (undigested.remaining() < bytes) {
+            digest.update(undigested.flip());
+            undigested.clear();
+        }
+        return undigested;
     }
 
     /** Adds the columns of an empty table to the {@link #digest}. */
     void noteColumns(ProducerRecord<byte[], byte[]> definition) {
-        definition.headers().headers(TableDescription.HEADER).forEach(header -> digest.update(header.value()));
+        definition.headers().headers(TableDescription.HEADER).forEach(header -> note(header.value()));
     }
 
     /** Returns a text that only the same rows in the same order have. Call it once. */
     public String digest() {
+        digest.update(undigested.flip());
         return HexFormat.of().formatHex(digest.digest());
     }
 

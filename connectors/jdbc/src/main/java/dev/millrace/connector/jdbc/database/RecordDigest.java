@@ -22,6 +22,16 @@ public record RecordDigest(long count, long hash) {
         return new RecordDigest(1, hash(value));
     }
 
+    /** Returns the hash that a list of the first texts has. */
+    public static long hashOfTexts(@Nullable String[] texts, int count) {
+        long hash = 4;
+        for (int i = 0; i < count; i++) {
+            String text = texts[i];
+            hash = mix(hash, text == null ? 0 : hashOfText(text));
+        }
+        return hash;
+    }
+
     public RecordDigest plus(RecordDigest other) {
         return new RecordDigest(count + other.count, hash + other.hash);
     }

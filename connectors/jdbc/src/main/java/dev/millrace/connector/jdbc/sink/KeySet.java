@@ -29,7 +29,7 @@ final class KeySet {
 
     /** Hashes the {@link dev.millrace.connector.jdbc.sink.row.ColumnText} of a row's first columns. */
     static long hash(@Nullable String[] texts, int keys) {
-        return RecordDigest.of(Arrays.asList(texts).subList(0, keys)).hash() & ~DELETED;
+        return RecordDigest.hashOfTexts(texts, keys) & ~DELETED;
     }
 
     boolean contains(long hash) {

@@ -23,6 +23,7 @@ final class RecordBatches implements Cursor.Output {
     private final int batchRows;
     private final @Nullable SentRows sent;
     private final Consumer<List<SourceRecord>> batches;
+    private boolean hasOffsetsWithinBatches = true;
 
     /** @param sent null unless offsets count the rows, which have no key */
     RecordBatches(
@@ -39,6 +40,12 @@ final class RecordBatches implements Cursor.Output {
         this.sent = sent;
         this.batchRows = batchRows;
         this.batches = batches;
+    }
+
+    /** Moves the offset only at the end of each batch. That is enough for a reader that stores whole batches. */
+    RecordBatches withOneOffsetPerBatch() {
+        hasOffsetsWithinBatches = false;
+        return this;
     }
 
     @Override
@@ -67,12 +74,15 @@ final class RecordBatches implements Cursor.Output {
         for (int i = 0; i < rows.size(); i++) {
             ScannedRow row = rows.get(i);
             boolean isLast = i + 1 == rows.size();
-            boolean endsGroup = isLast || !rows.get(i + 1).key().equals(row.key());
-            if (endsGroup) {
+            boolean isFull = batch.size() + 1 >= batchRows;
+            boolean movesOffset = isLast
+                    || ((isFull || hasOffsetsWithinBatches)
+                            && !rows.get(i + 1).key().equals(row.key()));
+            if (movesOffset) {
                 offset = isLast ? last : offsets.write(Position.after(row.key()));
             }
             batch.add(records.ofRow(partition, offset, row.value()));
-            if (isLast || (endsGroup && batch.size() >= batchRows)) {
+            if (isLast || (movesOffset && isFull)) {
                 batches.accept(batch);
                 batch = new ArrayList<>();
             }

@@ -93,14 +93,15 @@ final class TableLoader implements AutoCloseable {
         var queries = plan.queries(records.planner().relation(), session.dialect());
         OffsetFormat offsets = plan.offsetFormat(List.of());
         int batchRows = config.getInt(SourceSettings.BATCH_MAX_ROWS);
+        var output = new RecordBatches(partition, offsets, records.factory(), null, batchRows, batch -> {
+            send(batch, load);
+            session.database().onRows();
+        });
         var cursor = new Cursor(
                 new KeysetRows(open, queries, records.reader(), heap, false, false),
                 offsets.read(load.progress()),
                 batchRows,
-                new RecordBatches(partition, offsets, records.factory(), null, batchRows, batch -> {
-                    send(batch, load);
-                    session.database().onRows();
-                }));
+                output.withOneOffsetPerBatch());
         for (Scan scan = new BulkScan(cursor, !plan.key().isEmpty(), Scan.ONCE, clock); !scan.isCaughtUp(); ) {
             scan.step();
         }

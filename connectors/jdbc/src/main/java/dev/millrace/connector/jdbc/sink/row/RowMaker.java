@@ -18,13 +18,14 @@ import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Text;
 import dev.millrace.rows.value.Numbers;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -45,7 +46,7 @@ public final class RowMaker {
      * A shape with its table.
      *
      * @param inputs one for each column of the target
-     * @param fittings one for each input
+     * @param fittings one for each input, and then one for each copy
      * @param behind the columns that must follow the type of their field
      */
     private record Mapping(
@@ -128,8 +129,9 @@ public final class RowMaker {
             values[i] = value(record, mapping.inputs().get(i), mapping.fittings()[i], mapping, i);
             whole &= values[i] != UNAVAILABLE;
         }
-        for (Shape.Copy copy : mapping.copies()) {
-            ColumnValues.Fitting fitting = fitting(target, copy.index(), copy.field());
+        for (int i = 0; i < mapping.copies().size(); i++) {
+            Shape.Copy copy = mapping.copies().get(i);
+            ColumnValues.Fitting fitting = mapping.fittings()[values.length + i];
             if (!Key.isSame(values[copy.index()], value(record, copy.field(), fitting, mapping, copy.index()))) {
                 throw RowException.of(
                         "{} has one value in the record's key and another in its value; name another column for the key with"
@@ -403,8 +405,10 @@ public final class RowMaker {
                             input.schema() == null ? null : input.column().type(),
                             from.ownColumn(input.column().name())));
         }
-        var fittings = new ColumnValues.Fitting[inputs.size()];
-        Arrays.setAll(fittings, i -> fitting(target, i, inputs.get(i)));
+        ColumnValues.Fitting[] fittings = Stream.concat(
+                        IntStream.range(0, inputs.size()).mapToObj(i -> fitting(target, i, inputs.get(i))),
+                        shape.copies().stream().map(copy -> fitting(target, copy.index(), copy.field())))
+                .toArray(ColumnValues.Fitting[]::new);
         return new Mapping(target, inputs, fittings, shape.copies(), from, behind);
     }
 

@@ -95,11 +95,27 @@ public record SinkRow(
     /** Returns the last row of each key, in the place of the key's first. The rows have the same key columns. */
     public static List<SinkRow> lastOfEachKey(List<SinkRow> rows) {
         int keys = rows.get(0).target().keys();
+        if (keys > 0 && haveGrowingIds(rows)) {
+            return rows;
+        }
         Map<@Nullable Object, SinkRow> last = new LinkedHashMap<>(2 * rows.size());
         for (SinkRow row : rows) {
             last.put(keys == 1 ? row.values()[0] : Arrays.asList(row.values()).subList(0, keys), row);
         }
         return last.size() == rows.size() ? rows : List.copyOf(last.values());
+    }
+
+    /** Returns whether the first values are whole numbers in ascending order, as in most loads. No key is repeated then. */
+    private static boolean haveGrowingIds(List<SinkRow> rows) {
+        long before = Long.MIN_VALUE;
+        for (SinkRow row : rows) {
+            Object id = row.values()[0];
+            if (!(id instanceof Long || id instanceof Integer) || ((Number) id).longValue() <= before) {
+                return false;
+            }
+            before = ((Number) id).longValue();
+        }
+        return true;
     }
 
     /** Returns whether the row has a key whose values Java compares by their contents. */
