@@ -83,6 +83,7 @@ final class SinkWriter {
     private final WaitingRetries retries;
 
     private boolean tablesChecked;
+    private boolean waitingRowsAreStale;
     private int written;
 
     /** The topic whose table could not be found, created or altered. */
@@ -185,7 +186,12 @@ final class SinkWriter {
     /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
     void retryWaiting() {
         try {
-            retries.retry(waiting);
+            if (waitingRowsAreStale) {
+                waiting.remake(retries);
+                waitingRowsAreStale = false;
+            }
+            waiting.retry(retries);
+            badRecords.endBatch();
         } catch (TablesChangedException e) {
             forget();
         } catch (SinkOffsets.MovedException e) {
@@ -201,7 +207,7 @@ final class SinkWriter {
     void forget() {
         rows.forget();
         net.forget();
-        retries.onTablesChanged();
+        waitingRowsAreStale = true;
     }
 
     /** See {@link Transactions#takeFailedTable}. */

@@ -6,7 +6,6 @@ import dev.millrace.connector.jdbc.sink.row.RowException;
 import dev.millrace.connector.jdbc.sink.row.RowMaker;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRow;
-import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingWriter;
 import dev.millrace.rows.Printable;
 import dev.millrace.rows.contract.problem.Text;
@@ -16,44 +15,14 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows that wait for a foreign key, or sets them aside. The {@link SinkWriter} handles all other refusals, as for a batch. */
-final class WaitingRetries implements WaitingWriter {
-
-    private final SinkWriter writer;
-    private final Database database;
-    private final RowMaker rows;
-    private final Transactions transactions;
-    private final Partitions partitions;
-    private final BadRecords badRecords;
-
-    private boolean rowsAreStale;
-
-    WaitingRetries(
-            SinkWriter writer,
-            Database database,
-            RowMaker rows,
-            Transactions transactions,
-            Partitions partitions,
-            BadRecords badRecords) {
-        this.writer = writer;
-        this.database = database;
-        this.rows = rows;
-        this.transactions = transactions;
-        this.partitions = partitions;
-        this.badRecords = badRecords;
-    }
-
-    void onTablesChanged() {
-        rowsAreStale = true;
-    }
-
-    void retry(WaitingRows waiting) {
-        if (rowsAreStale) {
-            waiting.remake(this);
-            rowsAreStale = false;
-        }
-        waiting.retry(this);
-        badRecords.endBatch();
-    }
+record WaitingRetries(
+        SinkWriter writer,
+        Database database,
+        RowMaker rows,
+        Transactions transactions,
+        Partitions partitions,
+        BadRecords badRecords)
+        implements WaitingWriter {
 
     @Override
     public Outcome write(List<SinkRow> changes, List<WaitingRow> done) {
