@@ -2,12 +2,17 @@ package dev.millrace.connect.plugin;
 
 import dev.millrace.rows.contract.Library;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** Loads each fetched library once for the process. Two copies of an embedded database would not see each other's file locks. Thread-safe. */
 public final class FetchedLibraries extends URLClassLoader {
@@ -21,8 +26,8 @@ public final class FetchedLibraries extends URLClassLoader {
 
     private final Set<Library> added = new HashSet<>();
 
-    private FetchedLibraries() {
-        super("libraries", new URL[0], FetchedLibraries.class.getClassLoader());
+    FetchedLibraries(URL... jars) {
+        super("libraries", jars, FetchedLibraries.class.getClassLoader());
     }
 
     /** Returns whether a plugin is waiting for a library. */
@@ -40,6 +45,31 @@ public final class FetchedLibraries extends URLClassLoader {
                 addURL(fetcher.fetch(library).toUri().toURL());
                 added.add(library);
             }
+        }
+    }
+
+    /** Keeps a native library unpacked beside its jar, where that can be written. Unpacking takes half a second. */
+    @Override
+    public @Nullable URL findResource(String name) {
+        URL packed = super.findResource(name);
+        if (packed == null || !name.matches("lib\\w+\\.so\\w*")) {
+            return packed;
+        }
+        try {
+            Path file = Path.of(URI.create(packed.getPath().replace("!/", "-")));
+            if (!Files.exists(file)) {
+                Path unfinished = Files.createTempFile(file.getParent(), name, null);
+                try (var in = packed.openStream()) {
+                    Files.copy(in, unfinished, StandardCopyOption.REPLACE_EXISTING);
+                    Utils.flushFileIfExists(unfinished);
+                    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    Files.deleteIfExists(unfinished);
+                }
+            }
+            return file.toUri().toURL();
+        } catch (IOException readOnlyOrFull) {
+            return packed;
         }
     }
 }
