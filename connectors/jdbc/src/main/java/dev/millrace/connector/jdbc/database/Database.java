@@ -179,7 +179,7 @@ public final class Database implements AutoCloseable {
     }
 
     private JdbiException dropSpoiled(JdbiException e) {
-        if (kindOf(e) == FailureKind.LOCKED_FILE) {
+        if (kindOf(e) == FailureKind.LOCKED_FILE || (sharesFile() && kindOf(e) == FailureKind.TRANSIENT)) {
             connection.close();
         }
         return e;

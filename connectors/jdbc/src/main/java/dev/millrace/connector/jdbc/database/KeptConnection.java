@@ -19,18 +19,21 @@ final class KeptConnection implements ConnectionFactory, AutoCloseable {
 
     private final ConnectionConfig config;
     private final int idleTimeoutMs;
+    private final boolean sharesFile;
     private @Nullable Connection connection;
 
     /** @param idleTimeoutMs the limit of an idle transaction; 0 for none */
     KeptConnection(ConnectionConfig config, int idleTimeoutMs) {
         this.config = config;
         this.idleTimeoutMs = idleTimeoutMs;
+        this.sharesFile = config.dialect().releaseAfterMs(config.url()) > 0;
     }
 
     @Override
     public Connection openConnection() throws SQLException {
         Connection kept = connection;
-        if (kept != null && kept.isValid(VALID_TIMEOUT_S)) {
+        // The connection to a shared file breaks only with a failure, after which it is closed.
+        if (kept != null && (sharesFile || kept.isValid(VALID_TIMEOUT_S))) {
             return kept;
         }
         close();
