@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -78,49 +79,49 @@ final class BatchFunction implements DuckDBTableFunction<Object, Object, Object>
         return this;
     }
 
+    /** Goes row by row, since a pass for each column would miss the processor's cache each time. */
     @Override
     public long apply(DuckDBTableFunctionCallInfo info, DuckDBDataChunkWriter chunk) {
-        List<SinkRow> left = rows;
-        long columns = chunk.columnCount() - 1;
+        List<SinkRow> next = rows.subList(0, (int) Math.min(rows.size(), chunk.capacity()));
+        int columns = (int) chunk.columnCount() - 1;
+        byte[][][] texts = new byte[columns][next.size()][];
         int count = 0;
-        for (long bytes = 0; count < Math.min(left.size(), chunk.capacity()) && bytes < CHUNK_BYTES_MAX; count++) {
-            SinkRow row = left.get(count);
+        for (long bytes = 0; count < next.size() && bytes < CHUNK_BYTES_MAX; count++) {
+            SinkRow row = next.get(count);
             bytes += row.heapBytes();
+            for (int column = 0; column < columns; column++) {
+                set(chunk.vector(column), texts[column], count, row, column);
+            }
             chunk.vector(columns).setLong(count, row.deletesByValues() ? row.equalRows() : -1);
         }
-        for (int column = 0; column < columns && count > 0; column++) {
-            fill(chunk.vector(column), left.subList(0, count).toArray(SinkRow[]::new), column);
+        for (int column = 0; column < columns; column++) {
+            if (chunk.vector(column).getType() == DuckDBColumnType.VARCHAR) {
+                chunk.vector(column).setStringUtf8Batch(0, Arrays.copyOf(texts[column], count));
+            }
         }
-        rows = left.subList(count, left.size());
+        rows = rows.subList(count, rows.size());
         return count;
     }
 
-    private static void fill(DuckDBWritableVector vector, SinkRow[] rows, int column) {
-        boolean isBlob = rows[0].target().columns().get(column).type().name().equals("BLOB");
-        byte[][] texts = new byte[rows.length][];
-        for (int i = 0; i < rows.length; i++) {
-            Object value = rows[i].values()[column];
-            if (value == null) {
-                vector.setNull(i);
-                continue;
-            }
-            switch (vector.getType()) {
-                case BOOLEAN -> vector.setBoolean(i, (Boolean) value);
-                case BIGINT -> vector.setLong(i, ((Number) value).longValue());
-                case FLOAT -> vector.setFloat(i, (Float) value);
-                case DOUBLE -> vector.setDouble(i, (Double) value);
-                case DECIMAL -> vector.setBigDecimal(i, (BigDecimal) value);
-                case DATE -> vector.setDate(i, (LocalDate) value);
-                case TIMESTAMP -> vector.setTimestamp(i, (LocalDateTime) value);
-                case TIMESTAMP_WITH_TIME_ZONE -> vector.setOffsetDateTime(i, (OffsetDateTime) value);
-                default ->
-                    texts[i] = isBlob
-                            ? Base64.getEncoder().encode((byte[]) value)
-                            : DuckDbTypes.text(value).getBytes(StandardCharsets.UTF_8);
-            }
+    private static void set(DuckDBWritableVector vector, byte[][] texts, int i, SinkRow row, int column) {
+        Object value = row.values()[column];
+        if (value == null) {
+            vector.setNull(i);
+            return;
         }
-        if (vector.getType() == DuckDBColumnType.VARCHAR) {
-            vector.setStringUtf8Batch(0, texts);
+        switch (vector.getType()) {
+            case BOOLEAN -> vector.setBoolean(i, (Boolean) value);
+            case BIGINT -> vector.setLong(i, ((Number) value).longValue());
+            case FLOAT -> vector.setFloat(i, (Float) value);
+            case DOUBLE -> vector.setDouble(i, (Double) value);
+            case DECIMAL -> vector.setBigDecimal(i, (BigDecimal) value);
+            case DATE -> vector.setDate(i, (LocalDate) value);
+            case TIMESTAMP -> vector.setTimestamp(i, (LocalDateTime) value);
+            case TIMESTAMP_WITH_TIME_ZONE -> vector.setOffsetDateTime(i, (OffsetDateTime) value);
+            default ->
+                texts[i] = row.target().columns().get(column).type().name().equals("BLOB")
+                        ? Base64.getEncoder().encode((byte[]) value)
+                        : DuckDbTypes.text(value).getBytes(StandardCharsets.UTF_8);
         }
     }
 }
