@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.millrace.connector.jdbc.database.ConnectionConfig;
 import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.definition.Engine;
 import dev.millrace.connector.jdbc.dialect.FailureKind;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -84,6 +85,30 @@ class DuckDbUrlTest {
                         .contains("FSST")
                         .doesNotContain("Dictionary");
             });
+        }
+    }
+
+    @Test
+    void each_connection_is_replaced_after_a_fatal_error() {
+        try (Database first = open("shop.duckdb");
+                Database second = open("shop.duckdb")) {
+            for (Database each : List.of(first, second)) {
+                each.setLoading(true);
+                each.define("create table if not exists t (id int)");
+            }
+            String fatal = "insert into t values (1); set debug_checkpoint_abort = 'before_header'; checkpoint";
+            assertThatThrownBy(() -> first.run(handle -> Engine.execute(handle, fatal)))
+                    .isInstanceOfSatisfying(JdbiException.class, e -> assertThat(first.isTransient(e))
+                            .isTrue());
+
+            try {
+                second.define("from t");
+            } catch (JdbiException e) { // Unless it was idle long enough to release the file.
+                assertThat(second.isTransient(e)).isTrue();
+            }
+
+            first.define("insert into t values (2)");
+            second.run(handle -> assertThat(handle.execute("delete from t")).isEqualTo(2));
         }
     }
 
