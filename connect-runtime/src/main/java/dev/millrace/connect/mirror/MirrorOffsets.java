@@ -110,7 +110,8 @@ public final class MirrorOffsets implements OffsetStorageReader {
 
     @Override
     public <T> @Nullable Map<String, Object> offset(Map<String, T> partition) {
-        Map<String, ?> offset = own.get(partition);
+        Map<String, ?> offset =
+                partition.equals(Mirror.WRITTEN) ? Map.of("topics", String.join(",", topics())) : own.get(partition);
         return offset == null ? null : new HashMap<>(offset);
     }
 

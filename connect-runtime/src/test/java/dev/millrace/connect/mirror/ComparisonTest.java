@@ -188,5 +188,6 @@ class ComparisonTest {
         offsets.onCommit();
 
         assertThat(offsets.topics()).containsExactly("t");
+        assertThat(offsets.offset(Mirror.WRITTEN)).containsEntry("topics", "t");
     }
 }

@@ -69,6 +69,11 @@ class TableTopicsTest extends LogFixture {
         if (kind != Kind.THREE_PLAIN_TASKS) {
             records.forEach(row -> source.offsets.put(Map.of(Mirror.PARTITION, row.topic()), Map.of("digest", "")));
         }
+        if (kind == Kind.COMPARING_MIRROR) {
+            List<String> topics =
+                    records.stream().map(SourceRecord::topic).distinct().toList();
+            source.offsets.put(Mirror.WRITTEN, Map.of("topics", String.join(",", topics)));
+        }
         return records;
     }
 
@@ -165,9 +170,10 @@ class TableTopicsTest extends LogFixture {
                 .containsExactly("Users", "Users" + TableHeader.hashSuffix("public.Users"));
     }
 
-    @Test
-    void offsets_of_a_log_without_claims_keep_the_topic_after_a_change_of_the_letter_case() {
-        use(Kind.LOG_MIRROR);
+    @ParameterizedTest
+    @EnumSource(names = {"LOG_MIRROR", "COMPARING_MIRROR"})
+    void offsets_of_a_mirror_without_claims_keep_the_topic_after_a_change_of_the_letter_case(Kind chosen) {
+        use(chosen);
         create("\"Users\"");
         topicsOf("\"Users\"");
         source.offsets.keySet().removeIf(TestSource::isClaim);

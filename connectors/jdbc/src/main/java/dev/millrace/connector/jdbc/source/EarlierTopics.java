@@ -52,11 +52,15 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
         return forms;
     }
 
-    /** Returns the claim of a table whose name had another letter case when its log was last read. Only a log's offsets list the topics. */
-    Optional<TopicClaim> inOtherCase(QualifiedName table) {
-        TableName name = table.name();
+    /** Returns the claim of a mirrored table without rivals whose name had another letter case when it was last read. */
+    Optional<TopicClaim> inOtherCase(List<QualifiedName> rivals, Predicate<QualifiedName> isOpen) {
+        if (rivals.size() > 1 || !config.topics.keepsNames() || !isOpen.test(rivals.get(0))) {
+            return Optional.empty();
+        }
+        TableName name = rivals.get(0).name();
         String prefix = config.topics.prefix();
-        return Stream.ofNullable(offsets.offset(MirroredTables.PARTITION))
+        return Stream.of(MirroredTables.PARTITION, Mirror.WRITTEN)
+                .flatMap(partition -> Stream.ofNullable(offsets.offset(partition)))
                 .flatMap(listed -> Stream.of(
                         String.valueOf(listed.get(MirroredTables.TOPICS)).split(",")))
                 .filter(topic -> topic.equalsIgnoreCase(prefix + name.table()))

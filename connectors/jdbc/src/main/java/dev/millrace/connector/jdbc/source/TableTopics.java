@@ -153,15 +153,10 @@ final class TableTopics {
         var earlier = new EarlierTopics(config, relations, offsets);
         if (chooses && !open.isEmpty() && (rivals.size() > 1 || config.isMirror)) {
             earlier.of(open, (table, form) -> claim(table, form) == null).forEach(this::claimFor);
+            earlier.inOtherCase(rivals, table -> formOf(table) == null && claim(table, Form.PLAIN) == null)
+                    .ifPresent(claim -> put(rivals.get(0), Form.PLAIN, claim));
         }
         for (QualifiedName table : open) {
-            if (config.isMirror
-                    && names.keepsNames()
-                    && formOf(table) == null
-                    && claim(table, Form.PLAIN) == null
-                    && rivals.size() == 1) {
-                earlier.inOtherCase(table).ifPresent(claim -> put(table, Form.PLAIN, claim));
-            }
             if (formOf(table) == null) {
                 choose(
                         table,
