@@ -64,6 +64,28 @@ class MariaDbDescribedCopyTest extends DescribedCopySuite {
     }
 
     @Test
+    void a_later_namesake_whose_name_is_too_long_with_its_schema_gets_a_shorter_one() {
+        String name = "t".repeat(60);
+        copy.close();
+        copy = new Copy(TestDatabase.POSTGRESQL.newDatabase(), TestDatabase.MARIADB.newDatabase());
+        source("create schema archive;\ncreate table " + name + " (id int primary key)");
+        source("insert into " + name + " values (7)");
+        copy.run();
+        source("create table archive." + name + " (id int primary key)");
+
+        for (int id : List.of(1, 2)) {
+            source("insert into archive." + name + " values (" + id + ")");
+            copy.source.offsets.clear();
+            copy.read();
+            assertThat(copy.check()).isEmpty();
+            copy.write();
+        }
+
+        String shorter = "t".repeat(13) + "_" + Integer.toHexString(("archive." + name).hashCode());
+        assertThat(rows("select id from " + shorter)).containsExactly("1", "2");
+    }
+
+    @Test
     void a_zero_date_arrives() {
         source(
                 "set sql_mode = '';\ncreate table t (id int primary key, v datetime not null default '0000-00-00 00:00:00');\ninsert into t (id) values (1)");

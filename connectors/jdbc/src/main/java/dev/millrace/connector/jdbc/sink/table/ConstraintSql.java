@@ -46,18 +46,18 @@ record ConstraintSql(Engine engine, boolean own) {
                 ? Stream.concat(constraint.columns().stream(), Stream.of(suffix))
                         .collect(Collectors.joining("_"))
                 : name;
-        String longer = table + "_" + end;
-        if (engine.dialect().tooLong(longer) != null) {
-            longer = table.substring(
-                            0,
-                            table.offsetByCodePoints(
-                                    0, Math.min(NAME_CHARACTERS_KEPT, table.codePointCount(0, table.length()))))
-                    + "_" + Integer.toHexString(longer.hashCode());
-        }
+        String longer = fitting(engine, table, table + "_" + end);
         boolean keepsName = !name.isEmpty()
                 && engine.dialect().tooLong(name) == null
                 && (own || (name.contains("_") && !constraint.columns().contains(name)));
         return keepsName ? List.of(name, longer) : List.of(longer);
+    }
+
+    /** Returns a made-up name; if it is too long, the start of its table's name with a hash. */
+    static String fitting(Engine engine, String table, String name) {
+        int kept = table.offsetByCodePoints(0, Math.min(NAME_CHARACTERS_KEPT, table.codePointCount(0, table.length())));
+        String cut = table.substring(0, kept) + "_" + Integer.toHexString(name.hashCode());
+        return engine.dialect().tooLong(name) == null ? name : cut;
     }
 
     /** Returns the work that adds a constraint; null if this engine or table can't have it. */

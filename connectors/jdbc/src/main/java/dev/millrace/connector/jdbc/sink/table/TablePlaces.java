@@ -51,7 +51,12 @@ public final class TablePlaces {
         }
         TableName ofSource = placeOf(defined.table(), wanted);
         if (ofSource == null || isOfNamesake(statements.find(ofSource), defined.table())) {
-            return wanted;
+            // The schema or hash in a namesake's topic may make its name too long. Users shorten their own names.
+            String own = defined.table().name();
+            boolean isMadeUp = wanted.parts().size() == 1
+                    && wanted.table().length() <= from.topic().length()
+                    && engine.dialect().tooLong(own) == null;
+            return isMadeUp ? TableName.in(null, ConstraintSql.fitting(engine, own, wanted.table())) : wanted;
         }
         Catalog.Table usual = statements.find(wanted);
         boolean isBegun = topicsBegun.contains(from.topic());
