@@ -1,5 +1,6 @@
 package dev.millrace.connect.mirror;
 
+import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.rows.contract.SourceEvent;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -51,6 +52,7 @@ public final class LogRelay {
 
     private int groupSteps;
     private boolean isInTransaction;
+    private boolean isConsistent;
     private boolean hasCaughtUp;
 
     public LogRelay(
@@ -65,6 +67,11 @@ public final class LogRelay {
 
     public boolean hasCaughtUp() {
         return hasCaughtUp;
+    }
+
+    public MirrorPositions.Standing standing() {
+        return new MirrorPositions.Standing(
+                !isInTransaction, isConsistent, round == null ? Set.of() : round.changedTopics());
     }
 
     /** Returns the number of rows that wait for their comparison. */
@@ -157,6 +164,8 @@ public final class LogRelay {
             afterCommit(read.topics().get(0), () -> beginRound(read));
         } else if (event instanceof SourceEvent.Cancel) {
             endRound();
+        } else if (event instanceof SourceEvent.Consistent) {
+            isConsistent = true;
         } else if (event instanceof SourceEvent.CaughtUp) {
             hasCaughtUp = true;
         } else if (round != null) { // The rows of a cancelled reading may still arrive.

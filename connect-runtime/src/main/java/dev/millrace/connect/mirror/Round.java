@@ -3,6 +3,8 @@ package dev.millrace.connect.mirror;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.SourceEvent.Read;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,6 +71,7 @@ public final class Round {
     private final Set<String> known;
     private Consumer<ProducerRecord<byte[], byte[]>> listener = record -> {};
     private final Map<String, Table> tables = new LinkedHashMap<>();
+    private final Set<String> changedTopics = new HashSet<>();
     private @Nullable Table last;
     private long compared;
     private long sent;
@@ -88,6 +91,9 @@ public final class Round {
         Table table = table(row.topic());
         if (!table.hasRecords) {
             table.hasRecords = true;
+            if (table.isNew) {
+                changedTopics.add(row.topic());
+            }
             TableKey key = TableKey.of(record);
             if (!table.isNew && kind == Read.Kind.WHOLE && table.key.isReplacedBy(key)) {
                 // The offset keeps the old key until all its rows are deleted.
@@ -119,6 +125,11 @@ public final class Round {
     /** Returns the number of rows that wait for the end of the reading. */
     public long compared() {
         return compared;
+    }
+
+    /** Returns the topics that have got records from this round. */
+    Set<String> changedTopics() {
+        return Collections.unmodifiableSet(changedTopics);
     }
 
     /** Shows each row and tombstone that is sent. */
@@ -236,6 +247,7 @@ public final class Round {
         if (sent++ == 0) {
             out.beginGroup();
         }
+        changedTopics.add(record.topic());
         out.accept(offset, record);
         listener.accept(record);
     }

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -248,6 +249,11 @@ public final class ExactlyOnceDelivery implements SourceDelivery {
             lettersSent = 0;
             sent.clear();
         }
+    }
+
+    /** Returns the ends of the partitions that got records since the last call. Call it after a commit. */
+    Map<TopicPartition, Long> takeEnds() {
+        return records.takeEnds();
     }
 
     /** Undoes the records and offsets since the last commit. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorOutput;
+import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.TableDescription;
 import dev.millrace.rows.contract.SourceEvent;
@@ -45,6 +46,7 @@ public final class MirrorOutbox implements MirrorOutput {
     private final TopicsInUse topicsInUse;
     private final TaskCounters counters;
     private final MirrorOffsets offsets;
+    private final @Nullable MirrorPositions positions;
     private final Queue<Change> changes = new ArrayDeque<>();
     private final Set<String> uncommittedTopics = new HashSet<>();
     private @Nullable Map<String, ?> lastOffset;
@@ -58,12 +60,14 @@ public final class MirrorOutbox implements MirrorOutput {
             TopicEnsurer topics,
             TopicsInUse topicsInUse,
             TaskCounters counters,
-            MirrorOffsets offsets) {
+            MirrorOffsets offsets,
+            @Nullable MirrorPositions positions) {
         this.delivery = delivery;
         this.topics = topics;
         this.topicsInUse = topicsInUse;
         this.counters = counters;
         this.offsets = offsets;
+        this.positions = positions;
     }
 
     MirrorOffsets offsets() {
@@ -128,10 +132,18 @@ public final class MirrorOutbox implements MirrorOutput {
             counters.dropped(
                     (int) changes.stream().filter(Row.class::isInstance).count());
             changes.clear();
+            uncommittedTopics.clear();
             group = null;
             lastOffset = null;
             delivery.rollBack();
             offsets.onAbort();
+        }
+    }
+
+    /** Notes that the source is read anew, from the committed offsets. */
+    void onRestart() {
+        if (positions != null) {
+            positions.onRestart();
         }
     }
 
@@ -144,7 +156,7 @@ public final class MirrorOutbox implements MirrorOutput {
     }
 
     /** Sends the changes, and commits if that is due. Those that the producer can't take now stay. */
-    void send(long nowMs) {
+    void send(long nowMs, MirrorPositions.Standing standing) {
         counters.vitals().onCall(Vitals.Call.BROKERS);
         lastGroup = Math.max(lastGroup, nowMs * GROUPS_PER_MS);
         if (delivery.uncommitted() == 0) {
@@ -157,15 +169,25 @@ public final class MirrorOutbox implements MirrorOutput {
                 send(changes.element());
             }
             if (mustCommit || Math.abs(nowMs - transactionStartMs) >= ageMsMax) {
-                delivery.batchEnded(nowMs);
-                offsets.onCommit();
-                uncommittedTopics.clear();
-                mustCommit = false;
+                commitNow(nowMs, standing);
             } else {
                 delivery.hold();
             }
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             counters.waitAfter(Failures.problem(e));
+        }
+    }
+
+    private void commitNow(long nowMs, MirrorPositions.Standing standing) {
+        if (positions != null && !uncommittedTopics.isEmpty()) {
+            positions.beforeCommit(standing);
+        }
+        delivery.batchEnded(nowMs);
+        offsets.onCommit();
+        uncommittedTopics.clear();
+        mustCommit = false;
+        if (positions != null) {
+            positions.afterCommit(standing, delivery.takeEnds(), nowMs);
         }
     }
 
@@ -175,6 +197,9 @@ public final class MirrorOutbox implements MirrorOutput {
         } else if (change instanceof Row row) {
             ProducerRecord<byte[], byte[]> record = row.record();
             topics.ensure(record.topic());
+            if (positions != null) {
+                positions.beforeRecord(record.topic());
+            }
             delivery.send(row.origin(), record);
             topicsInUse.add(record.topic());
             if (record.value() == null && record.headers().lastHeader(TableDescription.HEADER) != null) {
@@ -183,7 +208,17 @@ public final class MirrorOutbox implements MirrorOutput {
         }
     }
 
-    void close(boolean failed) {
-        delivery.close(failed || group != null || !changes.isEmpty());
+    void close(boolean failed, MirrorPositions.Standing standing) {
+        boolean aborts = true;
+        try {
+            if (!failed && group == null && changes.isEmpty()) {
+                if (!uncommittedTopics.isEmpty()) {
+                    commitNow(transactionStartMs, standing);
+                }
+                aborts = false;
+            }
+        } finally {
+            delivery.close(aborts);
+        }
     }
 }

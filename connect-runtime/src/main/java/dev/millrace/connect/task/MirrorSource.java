@@ -66,7 +66,7 @@ public final class MirrorSource {
     }
 
     /** Returns the topics of the present reading, or else of the last. Any thread. */
-    List<String> topics() {
+    public List<String> topics() {
         List<String> present = instance.topics();
         return present.isEmpty() ? lastTopics : present;
     }

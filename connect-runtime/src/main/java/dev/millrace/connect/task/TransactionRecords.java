@@ -3,9 +3,11 @@ package dev.millrace.connect.task;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,11 @@ final class TransactionRecords implements Callback {
 
     private final Map<String, Sent> byTopic = new HashMap<>();
     private volatile @Nullable Refusal refusal;
+
+    /** The offsets after the written records, and the last record. The producer's thread writes them, and the task reads them after a flush. */
+    private final Map<TopicPartition, Long> ends = new ConcurrentHashMap<>();
+
+    private @Nullable RecordMetadata lastWritten;
 
     private record Refusal(String topic, Exception error) {}
 
@@ -56,7 +63,29 @@ final class TransactionRecords implements Callback {
     public void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception error) {
         if (metadata != null && error != null && refusal == null) {
             refusal = new Refusal(metadata.topic(), error);
+        } else if (metadata != null && error == null) {
+            if (lastWritten != null
+                    && (lastWritten.partition() != metadata.partition()
+                            || !lastWritten.topic().equals(metadata.topic()))) {
+                noteLastWritten();
+            }
+            lastWritten = metadata;
         }
+    }
+
+    private void noteLastWritten() {
+        if (lastWritten != null) {
+            ends.put(new TopicPartition(lastWritten.topic(), lastWritten.partition()), lastWritten.offset() + 1);
+            lastWritten = null;
+        }
+    }
+
+    /** Returns the ends of the partitions that got records since the last call. No record may be under way. */
+    Map<TopicPartition, Long> takeEnds() {
+        noteLastWritten();
+        Map<TopicPartition, Long> taken = Map.copyOf(ends);
+        ends.clear();
+        return taken;
     }
 
     /** Returns the reason why the transaction can't go on. The producer itself only says that it is in an error state. */

@@ -4,6 +4,7 @@ import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.mirror.Round;
+import dev.millrace.connect.position.MirrorPositions.Standing;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.connect.MirrorSchedule;
 import dev.millrace.rows.contract.SourceEvent;
@@ -39,6 +40,9 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private @Nullable Round round;
     private @Nullable LogRelay relay;
+    /** How the last reading has left the topics, until the next one begins. */
+    private Standing standingAtEnd = Standing.UNFINISHED;
+
     private boolean allowsLog = true;
     private long roundStartMs;
     private long nextStartMs = Long.MIN_VALUE;
@@ -77,7 +81,7 @@ public final class WorkerMirrorTask implements WorkerTask {
             work(nowMs);
         }
         boolean rests = !works && outbox.isEmpty();
-        outbox.send(nowMs);
+        outbox.send(nowMs, standing());
         if (relay != null && relay.hasCaughtUp()) {
             hasBeenEqual = true;
             showIdle(outbox.isCommitted());
@@ -89,6 +93,10 @@ public final class WorkerMirrorTask implements WorkerTask {
             showIdle(true);
         }
         return pause ? WAIT_MS_MAX : Math.max(0, Math.min(WAIT_MS_MAX, nextStartMs - nowMs));
+    }
+
+    private Standing standing() {
+        return relay != null ? relay.standing() : isEqual ? Standing.EQUAL : standingAtEnd;
     }
 
     private void showIdle(boolean isIdle) {
@@ -161,6 +169,8 @@ public final class WorkerMirrorTask implements WorkerTask {
     private void begin(long nowMs) {
         isEqual = false;
         roundStartMs = nowMs;
+        standingAtEnd = Standing.UNFINISHED;
+        ports.outbox().onRestart();
         conversion.begin(false);
         round = new Round(
                 SourceEvent.Read.Kind.WHOLE,
@@ -196,6 +206,7 @@ public final class WorkerMirrorTask implements WorkerTask {
 
     private void end(long nextMs) {
         nextStartMs = nextMs;
+        standingAtEnd = standing();
         showIdle(false);
         ports.outbox().settle();
         release();
@@ -212,7 +223,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     @Override
     public void close(boolean failed) {
         try (conversion) {
-            ports.outbox().close(failed);
+            ports.outbox().close(failed, standing());
         } finally {
             release();
         }

@@ -14,7 +14,7 @@ public record InternalTopics(Set<String> names) {
     static final String USUAL_OF_REGISTRY = "_schemas";
 
     private static final Pattern USUAL = Pattern.compile(
-            "_.*|(connect|millrace-.+)-(configs|offsets|status)(-activity|-code|-history)?|millrace-.+-configs-.+"
+            "_.*|(connect|millrace-.+)-(configs|offsets|status)(-activity|-code|-history|-positions)?|millrace-.+-configs-.+"
                     + "|.+-(changelog|repartition)");
 
     public InternalTopics {

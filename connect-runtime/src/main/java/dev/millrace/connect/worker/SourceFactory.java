@@ -8,6 +8,7 @@ import dev.millrace.connect.mirror.LogRelay;
 import dev.millrace.connect.mirror.MirrorOffsets;
 import dev.millrace.connect.mirror.MirrorSettings;
 import dev.millrace.connect.mirror.Round;
+import dev.millrace.connect.position.MirrorPositions;
 import dev.millrace.connect.task.AtLeastOnceDelivery;
 import dev.millrace.connect.task.Converters;
 import dev.millrace.connect.task.ErrorHandler;
@@ -37,6 +38,7 @@ import dev.millrace.connect.worker.client.RecordClients;
 import dev.millrace.connect.worker.client.TopicCreator;
 import dev.millrace.connect.worker.definition.ConnectorDefinition;
 import dev.millrace.connect.worker.definition.DeadLetterSettings;
+import dev.millrace.connect.worker.storage.TaskPositions;
 import dev.millrace.connect.worker.storage.WorkerStorage;
 import dev.millrace.connect.worker.supervision.TaskThread;
 import dev.millrace.rows.connect.Mirror;
@@ -51,6 +53,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Uuid;
@@ -60,6 +64,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
+import org.jspecify.annotations.Nullable;
 
 /** Builds and starts the task of a source or a mirror, on its own thread. */
 record SourceFactory(
@@ -136,7 +141,12 @@ record SourceFactory(
                     new WorkerMirrorTask.Ports(
                             source,
                             new MirrorOutbox(
-                                    delivery, topics, services.topicsInUse(owner.task()), thread.counters(), stored),
+                                    delivery,
+                                    topics,
+                                    services.topicsInUse(owner.task()),
+                                    thread.counters(),
+                                    stored,
+                                    mirrorPositions(owner, held, source, stored)),
                             mirrorWork(owner, held),
                             Long.toHexString(clock.millis())));
         }
@@ -183,6 +193,17 @@ record SourceFactory(
             throw e;
         }
         return workerTask;
+    }
+
+    private @Nullable MirrorPositions mirrorPositions(
+            Clients.Owner owner, List<AutoCloseable> held, MirrorSource source, MirrorOffsets stored) {
+        TaskPositions port = clients.writesElsewhere(owner)
+                ? null
+                : storage.positionsOf(owner.task().connector(), services.adminFor(owner, held));
+        return port == null
+                ? null
+                : new MirrorPositions(port, () -> Stream.concat(stored.topics().stream(), source.topics().stream())
+                        .collect(Collectors.toSet()));
     }
 
     private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {

@@ -6,6 +6,7 @@ import dev.millrace.connect.worker.storage.OffsetStore;
 import dev.millrace.connect.worker.storage.OptionalTransactions;
 import dev.millrace.connect.worker.storage.PeerCalls;
 import dev.millrace.connect.worker.storage.PlanStore;
+import dev.millrace.connect.worker.storage.PositionStore;
 import dev.millrace.connect.worker.storage.StatusStore;
 import dev.millrace.connect.worker.storage.StorageLog;
 import dev.millrace.connect.worker.storage.StorageTopic;
@@ -41,7 +42,14 @@ final class StorageSetup {
         }
         String activityTopic = config.activityTopic();
         if (config.group().enabled()) {
-            partitions.putAll(ensureActivityTopic(topics, activityTopic, config));
+            partitions.putAll(ensureOwnTopic(topics, activityTopic, config, "Status details cover this worker only"));
+        }
+        String positionTopic = config.positionTopic();
+        partitions.putAll(
+                ensureOwnTopic(topics, positionTopic, config, "The results of jobs may show parts of transactions"));
+        if (partitions.getOrDefault(positionTopic, 1) > 1) {
+            throw new ConnectException("Topic " + positionTopic + " has " + partitions.get(positionTopic)
+                    + " partitions; create it again with 1");
         }
         var plan = new PlanStore(configTopic, onPlanChange);
         var offsets = new OffsetStore(config.offsetTopic().name(), Duration.ofMillis(config.offsetFlushTimeoutMs()));
@@ -49,17 +57,20 @@ final class StorageSetup {
         String sharedTopic = partitions.containsKey(activityTopic) ? activityTopic : null;
         var activities = new ActivityStore(sharedTopic);
         var peers = new PeerCalls(sharedTopic, config.workerId());
+        var positions = new PositionStore(positionTopic, plan, statuses);
         var log = new StorageLog(
                 clients.storageConsumer(),
                 clients.storageProducer(),
                 admin,
                 Map.of(
                         configTopic,
-                        plan,
+                        positions.watching(plan),
                         offsets.topic(),
                         offsets,
                         config.statusTopic().name(),
-                        statuses,
+                        positions.watching(statuses),
+                        positionTopic,
+                        positions,
                         activityTopic,
                         peers.before(activities)));
         try {
@@ -68,7 +79,16 @@ final class StorageSetup {
             log.close();
             throw e;
         }
-        return new WorkerStorage(log, plan, offsets, statuses, activities, peers, configWriter(config, clients, log));
+        positions.start(log);
+        return new WorkerStorage(
+                log,
+                plan,
+                offsets,
+                statuses,
+                activities,
+                peers,
+                partitions.containsKey(positionTopic) ? positions : null,
+                configWriter(config, clients, log));
     }
 
     private static ConfigWriter configWriter(WorkerConfig config, Clients clients, StorageLog log) {
@@ -85,17 +105,15 @@ final class StorageSetup {
         return new OptionalTransactions(log, topic, () -> clients.configProducer(limits));
     }
 
-    /** ACLs that were made for Kafka Connect don't cover this topic. */
-    private static Map<String, Integer> ensureActivityTopic(StorageTopics topics, String name, WorkerConfig config) {
+    /** ACLs that were made for Kafka Connect don't cover Millrace's own topics, so the worker also starts without them. */
+    private static Map<String, Integer> ensureOwnTopic(
+            StorageTopics topics, String name, WorkerConfig config, String loss) {
         try {
             var topic =
                     new StorageTopic(name, 1, config.statusTopic().replicationFactor(), ActivityStore.TOPIC_SETTINGS);
             return Map.of(name, topics.ensure(topic));
         } catch (ConnectException e) {
-            LOG.warn(
-                    "Status details cover this worker only; create the compacted topic and restart: topic={} error={}",
-                    name,
-                    e.getMessage());
+            LOG.warn("{}; create the compacted topic and restart: topic={} error={}", loss, name, e.getMessage());
             return Map.of();
         }
     }

@@ -396,6 +396,11 @@ public final class WorkerConfig {
         return statusTopic().name() + "-activity";
     }
 
+    /** Returns the name of the topic in which mirrors and jobs announce their positions. */
+    String positionTopic() {
+        return statusTopic().name() + "-positions";
+    }
+
     /** Returns the names of all topics that the worker keeps for itself. */
     public List<String> ownTopics() {
         List<String> topics = new ArrayList<>(List.of(
@@ -403,7 +408,8 @@ public final class WorkerConfig {
                 historyTopic(),
                 codeTopic(),
                 offsetTopic().name(),
-                statusTopic().name()));
+                statusTopic().name(),
+                positionTopic()));
         if (hasGroup()) {
             topics.add(activityTopic());
         }

@@ -56,6 +56,7 @@ class OffsetRequestsTest {
                     new StatusStore("status"),
                     new ActivityStore(null),
                     new PeerCalls(null, "worker"),
+                    null,
                     ConfigWriter.direct(log, "configs"));
             var plugins = new ConfiguredPlugins(
                     worker,

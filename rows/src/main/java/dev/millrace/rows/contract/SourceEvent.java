@@ -33,7 +33,7 @@ public sealed interface SourceEvent {
     /** Deletes all rows of these topics, as a change. */
     record Truncate(List<String> topics) implements SourceEvent {}
 
-    /** Marks a position: the changes before it are whole transactions, so the source has had this state. */
+    /** Tells that the changes before it are whole transactions. After {@link Consistent}, the source has thus had this state. */
     record Commit() implements SourceEvent {}
 
     /** Begins a reading, to which the next {@link Rows} belong. */
@@ -59,6 +59,12 @@ public sealed interface SourceEvent {
 
     /** Abandons the reading or its comparison. */
     record Cancel() implements SourceEvent {}
+
+    /**
+     * Tells that each readable table is loaded, and that the log has been read past that moment. Before it, the rows of a first load may be
+     * from different times, and a transaction that an earlier task has sent in part may still be unfinished.
+     */
+    record Consistent() implements SourceEvent {}
 
     /** Tells that the first load is complete, and that the log has been read to its end. */
     record CaughtUp() implements SourceEvent {}

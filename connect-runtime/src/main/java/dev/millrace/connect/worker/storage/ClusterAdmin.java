@@ -33,6 +33,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.slf4j.Logger;
@@ -131,6 +133,18 @@ public record ClusterAdmin(Admin client, Duration timeout) {
 
     public List<TopicPartition> partitions(Collection<String> topics) {
         return partitionsOf(describe(topics).values());
+    }
+
+    /** Returns the partitions of those topics that exist, and that the login may see. */
+    List<TopicPartition> existingPartitions(Set<String> topics) {
+        return partitionsOf(client.describeTopics(topics).topicNameValues().values().stream()
+                .flatMap(answer -> find(
+                        answer,
+                        "describe topics",
+                        UnknownTopicOrPartitionException.class,
+                        TopicAuthorizationException.class)
+                        .stream())
+                .toList());
     }
 
     public static List<TopicPartition> partitionsOf(Collection<TopicDescription> topics) {

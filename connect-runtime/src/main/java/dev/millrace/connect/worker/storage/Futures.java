@@ -43,7 +43,7 @@ public final class Futures {
                 .toList();
     }
 
-    private static RecordMetadata written(Future<RecordMetadata> write, String topic) {
+    static RecordMetadata written(Future<RecordMetadata> write, String topic) {
         try {
             return get(write, "write to topic " + topic);
         } catch (ConnectException e) {

@@ -4,6 +4,8 @@ import dev.millrace.connect.plan.Broadcast;
 import dev.millrace.connect.plan.PlanCommand;
 import dev.millrace.connect.plan.PlanEvent;
 import dev.millrace.connect.statemachine.Decision;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 
 /** The worker's topics, and their contents in memory. */
 public record WorkerStorage(
@@ -13,10 +15,20 @@ public record WorkerStorage(
         StatusStore statuses,
         ActivityStore activities,
         PeerCalls peers,
+        @Nullable PositionStore positions,
         ConfigWriter configWriter)
         implements AutoCloseable {
     public Decision<PlanEvent> execute(PlanCommand command) {
         return plan.execute(configWriter, command);
+    }
+
+    /**
+     * Returns the positions for one task; null if the worker has no topic for them.
+     *
+     * @param admin looks up the ends of the topics that the task writes
+     */
+    public @Nullable TaskPositions positionsOf(String connector, Admin admin) {
+        return positions == null ? null : new TaskPositions(this, positions, connector, admin);
     }
 
     public void broadcast(Broadcast broadcast) {

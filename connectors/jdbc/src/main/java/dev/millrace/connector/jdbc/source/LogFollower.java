@@ -73,6 +73,8 @@ final class LogFollower implements Readings.Host, AutoCloseable {
     /** Whether the worker has a part of a group. */
     private boolean owesCommit;
 
+    private boolean isLoaded;
+    private boolean isConsistent;
     private boolean hasCaughtUp;
     private long wholeAtMs;
     private long sentAtMs;
@@ -211,7 +213,9 @@ final class LogFollower implements Readings.Host, AutoCloseable {
             event = log.next(
                     !batches.isEmpty()
                             ? 1
-                            : readings.isActive() || !isWhole || !mark.getAsBoolean() ? READING_STEP_MS : IDLE_WAIT_MS);
+                            : readings.isActive() || !isWhole || !isConsistent || !mark.getAsBoolean()
+                                    ? READING_STEP_MS
+                                    : IDLE_WAIT_MS);
         }
         if (event != null) {
             take(event, nowMs);
@@ -302,11 +306,24 @@ final class LogFollower implements Readings.Host, AutoCloseable {
         if (readings.holdsLog() || !mark.getAsBoolean()) {
             return;
         }
+        if (!isLoaded && tables.all().stream().allMatch(table -> hasAllRows(table) || table.failures > 0)) {
+            isLoaded = true;
+            setMark();
+            return;
+        }
         status.readUntilMs = Long.MAX_VALUE;
-        if (!hasCaughtUp && tables.all().stream().allMatch(table -> table.hasBeenRead || table.state == State.EQUAL)) {
+        if (isLoaded && !isConsistent) {
+            isConsistent = true;
+            emit(new SourceEvent.Consistent());
+        }
+        if (!hasCaughtUp && tables.all().stream().allMatch(LogFollower::hasAllRows)) {
             hasCaughtUp = true;
             emit(new SourceEvent.CaughtUp());
         }
+    }
+
+    private static boolean hasAllRows(MirroredTable table) {
+        return table.hasBeenRead || table.state == State.EQUAL;
     }
 
     private void check() throws SQLException {

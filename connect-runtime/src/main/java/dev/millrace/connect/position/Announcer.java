@@ -1,0 +1,83 @@
+package dev.millrace.connect.position;
+
+import dev.millrace.connect.position.PositionRecord.Announcement;
+import dev.millrace.connect.position.PositionRecord.Claim;
+import dev.millrace.connect.position.PositionRecord.Lineage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the ends of one task's topics, and makes its claims and announcements. One thread at a time. */
+public final class Announcer {
+    private final PositionImage image;
+    private final String connector;
+    private final boolean isMirror;
+
+    /** Has an entry for each claimed topic. */
+    private final Map<String, List<Long>> ends = new HashMap<>();
+
+    private @Nullable Announcement lastMade;
+
+    public Announcer(PositionImage image, String connector, boolean isMirror) {
+        this.image = image;
+        this.connector = connector;
+        this.isMirror = isMirror;
+    }
+
+    public Set<String> topics() {
+        return Set.copyOf(ends.keySet());
+    }
+
+    public void retain(Set<String> topics) {
+        ends.keySet().retainAll(topics);
+    }
+
+    /**
+     * Begins a lookup of these topics' ends. Other instances of a job may announce more meanwhile, so only the ends known before it tell
+     * whether a topic has lost records.
+     *
+     * @return takes the found ends, and returns the claim to write unless the stored one is right
+     */
+    public Function<Map<TopicPartition, Long>, Optional<Claim>> beginLookup(Set<String> topics) {
+        TopicEnds announced = image.writer(connector).announced;
+        long generation = image.writer(connector).generation;
+        return found -> {
+            topics.forEach(topic -> ends.put(topic, List.of()));
+            TopicEnds.advance(ends, found);
+            lastMade = null; // If it was lost, it is made again.
+            boolean hasLostRecords = new TopicEnds(ends, Map.of()).isBehind(announced, topics);
+            var claim = new Claim(generation + (hasLostRecords ? 1 : 0), isMirror, topics());
+            return claim.equals(image.writer(connector).claim) ? Optional.empty() : Optional.of(claim);
+        };
+    }
+
+    /** Returns the announcement to write, unless it would say nothing new. */
+    public Optional<Announcement> announce(
+            Map<TopicPartition, Long> written, boolean isLoading, @Nullable Lineage input) {
+        Map<TopicPartition, Long> claimed = new HashMap<>(written);
+        claimed.keySet().removeIf(partition -> !ends.containsKey(partition.topic()));
+        TopicEnds.advance(ends, claimed);
+        WriterHistory stored = image.writer(connector);
+        Map<String, List<Long>> changed = new TopicEnds(stored.announced.base(), Map.of()).differing(ends);
+        // This limit makes the records smallest in sum, if each changes one more topic.
+        boolean listsAll = stored.base == null || (long) changed.size() * changed.size() > ends.size();
+        var made = new Announcement(
+                stored.generation,
+                listsAll ? null : stored.base,
+                listsAll ? Map.copyOf(ends) : changed,
+                isLoading,
+                input);
+        boolean isStored = isLoading == stored.states.isEmpty()
+                && Objects.equals(input, stored.lastInput())
+                && stored.announced.differing(ends).isEmpty();
+        boolean isNew = !isStored && !made.equals(lastMade);
+        lastMade = made;
+        return isNew ? Optional.of(made) : Optional.empty();
+    }
+}

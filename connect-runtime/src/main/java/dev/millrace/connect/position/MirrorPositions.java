@@ -1,0 +1,134 @@
+package dev.millrace.connect.position;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+
+/** Decides which commits of a mirror are positions, and announces them. Task's thread only. */
+public final class MirrorPositions {
+    /** Others may write to a mirror's topics too. Its readers get those records after at most this time. */
+    private static final long LOOKUP_MS = 5_000;
+
+    /** The mirror's side of the topic of positions. Only the announcements don't wait for the brokers. */
+    public interface Port {
+        /** Claims further topics, and looks up their ends. */
+        void claimAlso(Set<String> topics);
+
+        void lookUpEnds();
+
+        boolean hasPosition();
+
+        /** Returns whether the topics may have a part of a transaction or of a comparison. */
+        boolean isUnfinished();
+
+        void setUnfinished(boolean isUnfinished);
+
+        void announce(Map<TopicPartition, Long> written, boolean isLoading);
+    }
+
+    /**
+     * How far the records that a mirror has sent make up a state of its source.
+     *
+     * @param isWhole whether they end between two transactions or comparisons
+     * @param isConfirmed whether the present reading has made up for all that an earlier one may have left unfinished
+     * @param unfinishedTopics the topics that are in the middle of their own comparison. They keep their ends, so that the others go on
+     */
+    public record Standing(boolean isWhole, boolean isConfirmed, Set<String> unfinishedTopics) {
+        public static final Standing UNFINISHED = new Standing(false, false, Set.of());
+        public static final Standing EQUAL = new Standing(true, true, Set.of());
+    }
+
+    private final Port port;
+    private final Supplier<Set<String>> knownTopics;
+    private final Set<String> claimed = new HashSet<>();
+    private final Map<TopicPartition, Long> unannounced = new HashMap<>();
+    private boolean hasStarted;
+    private boolean hasPosition;
+    private boolean isUnfinished;
+    private boolean needsConfirmation;
+    private long lookupAtMs;
+
+    /** @param knownTopics the topics that the mirror has written or is about to write */
+    public MirrorPositions(Port port, Supplier<Set<String>> knownTopics) {
+        this.port = port;
+        this.knownTopics = knownTopics;
+    }
+
+    /** A source that starts again repeats an unfinished transaction, and the commits before the end of that are no positions. */
+    public void onRestart() {
+        needsConfirmation = isUnfinished || !hasPosition;
+    }
+
+    public void beforeRecord(String topic) {
+        if (!claimed.contains(topic)) {
+            claim(Set.of(topic));
+        }
+    }
+
+    private void claim(Set<String> needed) {
+        Set<String> added = new HashSet<>(knownTopics.get());
+        added.addAll(needed);
+        added.removeAll(claimed);
+        if (!hasStarted || !added.isEmpty()) {
+            port.claimAlso(added);
+            claimed.addAll(added);
+        }
+        if (!hasStarted) {
+            hasStarted = true;
+            hasPosition = port.hasPosition();
+            isUnfinished = port.isUnfinished();
+            onRestart();
+        }
+    }
+
+    /** Stores that a commit of records is no position, so that a task that starts after a kill knows it. */
+    public void beforeCommit(Standing standing) {
+        if (hasPosition
+                && !isUnfinished
+                && !(standing.isWhole() && standing.unfinishedTopics().isEmpty())) {
+            port.setUnfinished(true);
+            isUnfinished = true;
+        }
+    }
+
+    /** Call it whenever all records are committed, also without new ones. */
+    public void afterCommit(Standing standing, Map<TopicPartition, Long> written, long nowMs) {
+        unannounced.putAll(written);
+        if (!hasStarted && standing.isWhole()) {
+            claim(Set.of());
+        }
+        needsConfirmation &= !standing.isConfirmed();
+        if (standing.isWhole() && !needsConfirmation) {
+            announce(standing.unfinishedTopics(), nowMs);
+        } else if (!hasPosition && !unannounced.isEmpty()) {
+            port.announce(take(Set.of()), true);
+        }
+    }
+
+    private void announce(Set<String> unfinishedTopics, long nowMs) {
+        boolean looksUp = unfinishedTopics.isEmpty() && (isUnfinished || Math.abs(nowMs - lookupAtMs) >= LOOKUP_MS);
+        if (looksUp) {
+            claim(Set.of());
+            port.lookUpEnds();
+            lookupAtMs = nowMs;
+        }
+        if (looksUp || !hasPosition || !unannounced.isEmpty()) {
+            port.announce(take(unfinishedTopics), false);
+            hasPosition = true;
+        }
+        if (isUnfinished && unfinishedTopics.isEmpty()) {
+            port.setUnfinished(false);
+            isUnfinished = false;
+        }
+    }
+
+    private Map<TopicPartition, Long> take(Set<String> exceptTopics) {
+        Map<TopicPartition, Long> taken = new HashMap<>(unannounced);
+        taken.keySet().removeIf(partition -> exceptTopics.contains(partition.topic()));
+        unannounced.keySet().removeAll(taken.keySet());
+        return taken;
+    }
+}

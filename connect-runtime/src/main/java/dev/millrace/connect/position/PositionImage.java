@@ -1,0 +1,160 @@
+package dev.millrace.connect.position;
+
+import dev.millrace.connect.position.PositionRecord.Announcement;
+import dev.millrace.connect.position.PositionRecord.Claim;
+import dev.millrace.connect.position.PositionRecord.Lineage;
+import dev.millrace.rows.position.Positions;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The topic of positions in memory: the writers, their topics, and the states in which they agree. One thread at a time. */
+public final class PositionImage {
+    /** The worker's knowledge of its connectors. */
+    public interface Deployed {
+        /** Returns whether the connector exists, and is still a mirror, or still none. */
+        boolean exists(String connector, boolean isMirror);
+
+        /** Returns whether it is failed, paused or stopped. */
+        boolean isHalted(String connector);
+    }
+
+    private final Deployed deployed;
+    private final Map<String, WriterHistory> writers = new HashMap<>();
+    private final Map<String, Set<WriterHistory>> claimants = new HashMap<>();
+    private long lastOffset = -1;
+    private long compactedUntil = -1;
+
+    public PositionImage(Deployed deployed) {
+        this.deployed = deployed;
+    }
+
+    /** @param record null for a tombstone, which removes the writer */
+    public void apply(String connector, @Nullable PositionRecord record, long offset, long timeMs) {
+        compactedUntil = offset > lastOffset + 1 ? offset - 1 : compactedUntil;
+        lastOffset = offset;
+        WriterHistory writer = writers.computeIfAbsent(connector, WriterHistory::new);
+        if (record instanceof Announcement announcement) {
+            writer.add(announcement, offset, timeMs, compactedUntil);
+        } else if (record instanceof PositionRecord.Posting posting) {
+            writer.notes.put(posting.name(), new Positions.Note(offset, posting.text()));
+        } else if (record instanceof Claim claim) {
+            release(writer);
+            writer.claim = claim;
+            writer.onGeneration(claim.generation());
+            claim.topics().forEach(topic -> claimants
+                    .computeIfAbsent(topic, absent -> new HashSet<>())
+                    .add(writer));
+        } else {
+            release(writer);
+            writers.remove(connector);
+        }
+    }
+
+    private void release(WriterHistory writer) {
+        claimants.values().forEach(ofTopic -> ofTopic.remove(writer));
+        claimants.values().removeIf(Set::isEmpty);
+    }
+
+    public boolean hasClaim(String connector) {
+        return isDeployed(writer(connector));
+    }
+
+    public boolean hasPosition(String connector) {
+        return !writer(connector).states.isEmpty();
+    }
+
+    public Map<String, Positions.Note> notesOf(String connector) {
+        return Map.copyOf(writer(connector).notes);
+    }
+
+    /** Returns the connectors whose claims hold. */
+    public Set<String> deployedWriters() {
+        return writers.keySet().stream().filter(this::hasClaim).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    long lastOffset() {
+        return lastOffset;
+    }
+
+    /** Returns an empty history for an unknown connector. */
+    WriterHistory writer(String connector) {
+        WriterHistory known = writers.get(connector);
+        return known == null ? new WriterHistory(connector) : known;
+    }
+
+    private boolean isDeployed(WriterHistory writer) {
+        return writer.claim != null && deployed.exists(writer.name, writer.isMirror());
+    }
+
+    /** Returns null for a topic without a writer, and for one with several, whose records no offset divides. */
+    @Nullable
+    WriterHistory writerOf(String topic) {
+        WriterHistory only = null;
+        for (WriterHistory writer : claimants.getOrDefault(topic, Set.of())) {
+            if (isDeployed(writer)) {
+                if (only != null) {
+                    return null;
+                }
+                only = writer;
+            }
+        }
+        return only;
+    }
+
+    /** Returns a writer with all mirrors and jobs that it depends on. */
+    Set<WriterHistory> withUpstream(WriterHistory writer) {
+        Set<WriterHistory> found = new LinkedHashSet<>();
+        addUpstream(writer, found);
+        return found;
+    }
+
+    private void addUpstream(WriterHistory writer, Set<WriterHistory> found) {
+        Lineage input = writer.lastInput();
+        if (isDeployed(writer) && found.add(writer) && input != null) {
+            input.writers().forEach(name -> addUpstream(writer(name), found));
+        }
+    }
+
+    /** A halted mirror stays at its last position, and so holds nothing up. */
+    boolean isHaltedJob(WriterHistory writer) {
+        return !writer.isMirror() && deployed.isHalted(writer.name);
+    }
+
+    /**
+     * Returns whether the writers' states in a range of numbers follow from the same states of the mirrors. Both ends of the range are
+     * tried, since the mirrors' states at its start may be forgotten.
+     */
+    boolean agree(Collection<WriterHistory> some, long first, long last) {
+        return agree(some, first) || agree(some, last);
+    }
+
+    private boolean agree(Collection<WriterHistory> some, long number) {
+        for (WriterHistory writer : some) {
+            WriterHistory.State state = writer.at(number);
+            if (state == null || (some.size() > 1 && state.input() != null && !isCurrent(state.input(), number))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isCurrent(Lineage input, long number) {
+        for (Map.Entry<String, List<Long>> source : input.sources().entrySet()) {
+            WriterHistory mirror = writerOf(source.getKey());
+            if (mirror != null) {
+                WriterHistory.State state = mirror.at(number);
+                if (state == null || !state.ends().of(source.getKey()).equals(source.getValue())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,135 @@
+package dev.millrace.connect.position;
+
+import dev.millrace.connect.position.PositionRecord.Announcement;
+import dev.millrace.connect.position.PositionRecord.Claim;
+import dev.millrace.connect.position.PositionRecord.Lineage;
+import dev.millrace.rows.position.Positions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent positions of one mirror or job, by their numbers. A mirror's number is the offset of its announcement, and a job's is that
+ * of its input. Each state holds from its number up to the next one.
+ */
+final class WriterHistory {
+    /** A position is forgotten when it has had a successor for this long, since compaction may then replace its records. */
+    private static final long AGE_MS_MAX = Duration.ofHours(1).toMillis();
+
+    /** A state is kept while its age, counted in numbers, is below so many times its {@link #roundness}. */
+    private static final int AGE_PER_ROUNDNESS = 128;
+
+    /** @param input null for a mirror */
+    record State(TopicEnds ends, @Nullable Lineage input, long timeMs) {}
+
+    final String name;
+    final NavigableMap<Long, State> states = new TreeMap<>();
+    final Map<String, Positions.Note> notes = new HashMap<>();
+
+    @Nullable
+    Claim claim;
+
+    long generation;
+
+    /** The ends of the last announcement, and those of the last one of a first load. */
+    TopicEnds announced = TopicEnds.NONE;
+
+    TopicEnds loaded = TopicEnds.NONE;
+
+    /** The offset of the last announcement with all ends. */
+    @Nullable
+    Long base;
+
+    private long lastOffset;
+    private int thinnedSize;
+
+    WriterHistory(String name) {
+        this.name = name;
+    }
+
+    /** Returns the greatest power of two that divides a number in this range. Slow jobs meet at round numbers. */
+    static long roundness(long first, long last) {
+        return Long.highestOneBit(Math.max(0, first - 1) ^ last);
+    }
+
+    boolean isMirror() {
+        return claim != null && claim.mirror();
+    }
+
+    @Nullable
+    State at(long number) {
+        Map.Entry<Long, State> entry = states.floorEntry(number);
+        return entry == null ? null : entry.getValue();
+    }
+
+    @Nullable
+    Lineage lastInput() {
+        return states.isEmpty() ? null : states.lastEntry().getValue().input();
+    }
+
+    void onGeneration(long seen) {
+        if (seen > generation) {
+            generation = seen;
+            states.clear();
+            announced = TopicEnds.NONE;
+            loaded = TopicEnds.NONE;
+            base = null;
+        }
+    }
+
+    /** @param compactedUntil the last offset that compaction has removed from the topic of positions */
+    void add(Announcement record, long offset, long timeMs, long compactedUntil) {
+        onGeneration(record.generation());
+        var ends = record.base() == null
+                ? new TopicEnds(record.ends(), Map.of())
+                : new TopicEnds(announced.base(), record.ends());
+        Set<String> movable = (record.base() == null ? record.ends() : announced.changed()).keySet();
+        if (record.generation() < generation
+                || (record.base() != null && !record.base().equals(base))
+                || ends.isBehind(announced, movable)) {
+            return; // From a task that was replaced.
+        }
+        if (compactedUntil > lastOffset) {
+            states.clear(); // Readers may have passed these, by positions that are gone.
+        }
+        lastOffset = offset;
+        announced = ends;
+        base = Objects.requireNonNullElse(record.base(), offset);
+        if (record.loading()) {
+            loaded = ends;
+            return;
+        }
+        long number = record.input() == null ? offset : record.input().number();
+        states.tailMap(number).clear();
+        states.put(number, new State(ends, record.input(), timeMs));
+        forgetBefore(timeMs - AGE_MS_MAX);
+        if (states.size() > thinnedSize + AGE_PER_ROUNDNESS) {
+            thin();
+        }
+    }
+
+    private void forgetBefore(long timeMs) {
+        while (states.size() > 1
+                && states.higherEntry(states.firstKey()).getValue().timeMs() < timeMs) {
+            states.pollFirstEntry();
+        }
+    }
+
+    /** Keeps the first state, the recent ones, and ever fewer of the older ones. */
+    private void thin() {
+        List<Long> numbers = List.copyOf(states.keySet());
+        for (int i = 1; i + 1 < numbers.size(); i++) {
+            long until = numbers.get(i + 1) - 1;
+            if (states.lastKey() - until > AGE_PER_ROUNDNESS * roundness(numbers.get(i), until)) {
+                states.remove(numbers.get(i));
+            }
+        }
+        thinnedSize = states.size();
+    }
+}

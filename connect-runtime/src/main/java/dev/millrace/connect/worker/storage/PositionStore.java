@@ -1,0 +1,163 @@
+package dev.millrace.connect.worker.storage;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.plan.WorkId;
+import dev.millrace.connect.position.PositionImage;
+import dev.millrace.connect.position.PositionRecord;
+import dev.millrace.connect.position.PositionRecord.Announcement;
+import dev.millrace.connect.position.PositionRecord.Claim;
+import dev.millrace.connect.position.PositionRecord.Posting;
+import dev.millrace.connect.worker.answer.RunState;
+import dev.millrace.rows.connect.Mirror;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and writes the topic of positions. Its lock guards the image. Thread-safe. */
+public final class PositionStore implements StorageLog.Reader {
+    private static final Logger LOG = LoggerFactory.getLogger(PositionStore.class);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    // Compaction keeps a connector's last record of each of these kinds, and its last note of each name.
+    private static final String CLAIM = "claim";
+    private static final String ALL_ENDS = "ends";
+    private static final String CHANGED_ENDS = "changed-ends";
+    private static final String NOTE = "note:";
+
+    private record Key(String connector, String kind) {}
+
+    private record Connectors(PlanStore plan, StatusStore statuses) implements PositionImage.Deployed {
+        @Override
+        public boolean exists(String connector, boolean isMirror) {
+            ConnectorPlan planned = plan.image().connector(connector);
+            return planned != null && Mirror.isEnabled(planned.config()) == isMirror;
+        }
+
+        @Override
+        public boolean isHalted(String connector) {
+            ConnectorPlan planned = plan.image().connector(connector);
+            return planned == null
+                    || planned.target() != TargetState.RUNNING
+                    || hasFailed(WorkId.of(connector))
+                    || planned.tasks().stream().map(WorkId::of).anyMatch(this::hasFailed);
+        }
+
+        private boolean hasFailed(WorkId id) {
+            StatusStore.Status status = statuses.of(id);
+            return status != null && status.state() == RunState.FAILED;
+        }
+    }
+
+    final String topic;
+    final PositionImage image;
+    private volatile long version;
+    private volatile @Nullable StorageLog log;
+
+    public PositionStore(String topic, PlanStore plan, StatusStore statuses) {
+        this.topic = topic;
+        this.image = new PositionImage(new Connectors(plan, statuses));
+    }
+
+    /** Takes the log, once it has read all earlier records. */
+    public void start(StorageLog started) {
+        log = started;
+    }
+
+    /** Returns a reader of configs or statuses that also wakes the readers of positions, and removes the positions of deleted connectors. */
+    public StorageLog.Reader watching(StorageLog.Reader reader) {
+        return record -> {
+            Set<String> gone = deployedWriters();
+            reader.read(record);
+            gone.removeAll(deployedWriters());
+            gone.forEach(this::remove);
+            onChange();
+        };
+    }
+
+    private synchronized Set<String> deployedWriters() {
+        return log == null ? new HashSet<>() : image.deployedWriters();
+    }
+
+    private void remove(String connector) {
+        List<String> kinds = new ArrayList<>(List.of(CLAIM, ALL_ENDS, CHANGED_ENDS));
+        synchronized (this) {
+            image.notesOf(connector).keySet().forEach(name -> kinds.add(NOTE + name));
+        }
+        kinds.forEach(kind -> append(new Key(connector, kind), null));
+    }
+
+    @Override
+    public void read(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            Key key = JSON.readValue(record.key(), Key.class);
+            Class<? extends PositionRecord> type = key.kind().equals(CLAIM)
+                    ? Claim.class
+                    : key.kind().startsWith(NOTE) ? Posting.class : Announcement.class;
+            PositionRecord value = record.value() == null ? null : JSON.readValue(record.value(), type);
+            synchronized (this) {
+                image.apply(key.connector(), value, record.offset(), record.timestamp());
+                onChange();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void onChange() {
+        version++;
+        notifyAll();
+    }
+
+    long version() {
+        return version;
+    }
+
+    synchronized void awaitChange(long known, long waitMs) throws InterruptedException {
+        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        while (version == known && endNs - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNs - System.nanoTime());
+        }
+    }
+
+    /** Writes a record, and logs a failure. */
+    CompletableFuture<RecordMetadata> write(String connector, PositionRecord record) {
+        String kind = record instanceof Posting posting ? NOTE + posting.name() : CLAIM;
+        if (record instanceof Announcement announcement) {
+            kind = announcement.base() == null ? ALL_ENDS : CHANGED_ENDS;
+        }
+        return append(new Key(connector, kind), record);
+    }
+
+    private CompletableFuture<RecordMetadata> append(Key key, @Nullable PositionRecord value) {
+        try {
+            return Objects.requireNonNull(log)
+                    .append(topic, JSON.writeValueAsBytes(key), value == null ? null : JSON.writeValueAsBytes(value))
+                    .whenComplete((written, failure) -> {
+                        if (failure != null) {
+                            LOG.warn(
+                                    "A position was not written: connector={} topic={} error={}",
+                                    key.connector(),
+                                    topic,
+                                    failure.toString());
+                        }
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.millrace.connect.worker.storage;
+
+import dev.millrace.connect.plan.ConnectorPlan;
+import dev.millrace.connect.plan.TargetState;
+import dev.millrace.connect.position.Announcer;
+import dev.millrace.connect.position.MirrorPositions;
+import dev.millrace.connect.position.PositionChoice;
+import dev.millrace.connect.position.PositionRecord;
+import dev.millrace.connect.position.PositionRecord.Posting;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Connects one task to the {@link PositionStore}. It never waits for the brokers under the store's lock. Thread-safe. */
+public final class TaskPositions implements Positions, MirrorPositions.Port {
+    private static final String UNFINISHED = "unfinished";
+
+    private final WorkerStorage storage;
+    private final PositionStore store;
+    private final String connector;
+    private final ClusterAdmin cluster;
+    private final PositionChoice choice;
+    private final Announcer announcer;
+
+    TaskPositions(WorkerStorage storage, PositionStore store, String connector, Admin admin) {
+        ConnectorPlan plan = storage.plan().image().connector(connector);
+        this.storage = storage;
+        this.store = store;
+        this.connector = connector;
+        this.cluster = new ClusterAdmin(admin, StorageLog.TIMEOUT);
+        this.choice = new PositionChoice(store.image, connector);
+        this.announcer = new Announcer(store.image, connector, plan != null && Mirror.isEnabled(plan.config()));
+    }
+
+    private <T> T locked(Supplier<T> question) {
+        synchronized (store) {
+            return question.get();
+        }
+    }
+
+    @Override
+    public void sync() {
+        storage.log().readToEndNow(store.topic);
+    }
+
+    @Override
+    public long version() {
+        return store.version();
+    }
+
+    @Override
+    public void awaitChange(long version, long waitMs) throws InterruptedException {
+        store.awaitChange(version, waitMs);
+    }
+
+    @Override
+    public Kind kindOf(String topic) {
+        return locked(() -> choice.kindOf(topic));
+    }
+
+    @Override
+    public boolean awaitsClaimOf(String writer) {
+        ConnectorPlan plan = storage.plan().image().connector(writer);
+        return plan != null && plan.target() != TargetState.STOPPED && !locked(() -> store.image.hasClaim(writer));
+    }
+
+    @Override
+    public Map<TopicPartition, Long> loaded(Set<String> topics) {
+        return locked(() -> choice.loaded(topics));
+    }
+
+    @Override
+    public @Nullable Position nextStep(Set<String> topics, @Nullable Position last) {
+        synchronized (store) {
+            return choice.nextStep(topics, last);
+        }
+    }
+
+    @Override
+    public Position newest(Set<String> topics) {
+        return locked(() -> choice.newest(topics));
+    }
+
+    @Override
+    public Map<String, Set<String>> heldBack(Set<String> topics) {
+        return locked(() -> choice.heldBack(topics));
+    }
+
+    @Override
+    public boolean holds(Position position) {
+        return locked(() -> choice.holds(position));
+    }
+
+    @Override
+    public synchronized void claim(Set<String> topics) {
+        announcer.retain(topics);
+        claimAlso(topics);
+    }
+
+    @Override
+    public synchronized void claimAlso(Set<String> topics) {
+        sync();
+        lookUp(topics);
+    }
+
+    @Override
+    public synchronized void lookUpEnds() {
+        lookUp(announcer.topics());
+    }
+
+    private void lookUp(Set<String> topics) {
+        var lookup = locked(() -> announcer.beginLookup(topics));
+        Map<TopicPartition, Long> ends = topics.isEmpty() ? Map.of() : cluster.ends(cluster.existingPartitions(topics));
+        locked(() -> lookup.apply(ends)).ifPresent(this::writeNow);
+    }
+
+    private void writeNow(PositionRecord record) {
+        storage.log().readBack(List.of(Futures.written(store.write(connector, record), store.topic)));
+    }
+
+    @Override
+    public synchronized void announce(Position input, Map<TopicPartition, Long> written) {
+        locked(() -> announcer.announce(written, false, choice.lineageOf(input)))
+                .ifPresent(record -> store.write(connector, record));
+    }
+
+    @Override
+    public synchronized void announce(Map<TopicPartition, Long> written, boolean isLoading) {
+        locked(() -> announcer.announce(written, isLoading, null)).ifPresent(record -> store.write(connector, record));
+    }
+
+    @Override
+    public void post(String name, String text) {
+        store.write(connector, new Posting(name, text));
+    }
+
+    @Override
+    public Map<String, Note> notes() {
+        return locked(() -> store.image.notesOf(connector));
+    }
+
+    @Override
+    public boolean hasPosition() {
+        return locked(() -> store.image.hasPosition(connector));
+    }
+
+    @Override
+    public boolean isUnfinished() {
+        Note note = notes().get(UNFINISHED);
+        return note != null && Boolean.parseBoolean(note.text());
+    }
+
+    @Override
+    public void setUnfinished(boolean isUnfinished) {
+        writeNow(new Posting(UNFINISHED, Boolean.toString(isUnfinished)));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.millrace.connect.position;
+
+import static dev.millrace.connect.position.TestPositions.first;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.position.MirrorPositions.Standing;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class MirrorPositionsTest implements MirrorPositions.Port {
+    private static final Standing JUST_STARTED = new Standing(true, false, Set.of());
+
+    private final List<String> announced = new ArrayList<>();
+    private final Set<String> claimed = new HashSet<>();
+    private boolean hasPosition = true;
+    private boolean isUnfinished;
+    private MirrorPositions mirror = start();
+    private long end;
+
+    private MirrorPositions start() {
+        return new MirrorPositions(this, () -> Set.of("orders"));
+    }
+
+    private void commit(String topic, Standing standing) {
+        mirror.beforeRecord(topic);
+        mirror.beforeCommit(standing);
+        mirror.afterCommit(standing, Map.of(first(topic), ++end), 0);
+    }
+
+    @Test
+    void all_known_topics_are_claimed_before_the_first_record() {
+        mirror.beforeRecord("lines");
+
+        assertThat(claimed).containsOnly("orders", "lines");
+    }
+
+    @Test
+    void a_first_load_ends_only_when_the_source_confirms_it() {
+        hasPosition = false;
+        commit("orders", JUST_STARTED);
+        commit("orders", Standing.EQUAL);
+
+        assertThat(announced).containsExactly("loading {orders-0=1}", "{orders-0=2}");
+    }
+
+    @Test
+    void a_backlog_after_a_restart_has_positions_at_once() {
+        commit("orders", JUST_STARTED);
+
+        assertThat(announced).containsExactly("{orders-0=1}");
+    }
+
+    @Test
+    void a_transaction_that_a_kill_has_left_unfinished_is_never_announced() {
+        commit("orders", Standing.UNFINISHED);
+        mirror = start();
+        commit("orders", JUST_STARTED);
+        commit("orders", Standing.EQUAL);
+
+        assertThat(announced).containsExactly("{orders-0=3}");
+        assertThat(isUnfinished).isFalse();
+    }
+
+    @Test
+    void a_new_table_appears_whole_while_the_others_go_on() {
+        var loadsLines = new Standing(true, true, Set.of("lines"));
+        commit("lines", loadsLines);
+        commit("orders", loadsLines);
+        mirror.afterCommit(Standing.EQUAL, Map.of(), 0);
+
+        assertThat(announced).containsExactly("{}", "{orders-0=2}", "{lines-0=1}");
+    }
+
+    @Override
+    public void claimAlso(Set<String> topics) {
+        claimed.addAll(topics);
+    }
+
+    @Override
+    public void lookUpEnds() {}
+
+    @Override
+    public boolean hasPosition() {
+        return hasPosition;
+    }
+
+    @Override
+    public boolean isUnfinished() {
+        return isUnfinished;
+    }
+
+    @Override
+    public void setUnfinished(boolean unfinished) {
+        isUnfinished = unfinished;
+    }
+
+    @Override
+    public void announce(Map<TopicPartition, Long> written, boolean isLoading) {
+        announced.add((isLoading ? "loading " : "") + written);
+    }
+}
