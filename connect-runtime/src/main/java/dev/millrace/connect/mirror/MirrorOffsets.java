@@ -1,6 +1,7 @@
 package dev.millrace.connect.mirror;
 
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.MirrorOffsetReader;
 import dev.millrace.rows.contract.SourceEvent;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * table its comparison. Each change clears it, in the same transaction. Without offsets, a mirror only compares more. The connector sees only
  * committed offsets, so it can let its database free the log before them. Its reading is thread-safe.
  */
-public final class MirrorOffsets implements OffsetStorageReader {
+public final class MirrorOffsets implements MirrorOffsetReader {
 
     private static final String DIGEST = "digest";
     private static final String KEY = "key";
@@ -46,8 +46,8 @@ public final class MirrorOffsets implements OffsetStorageReader {
         return wasPlainSource;
     }
 
-    /** Returns the topics that the mirror has written. */
-    public List<String> topics() {
+    @Override
+    public List<String> writtenTopics() {
         return own.entrySet().stream()
                 .filter(each -> each.getValue().containsKey(DIGEST))
                 .map(each -> String.valueOf(each.getKey().get(Mirror.PARTITION)))
@@ -110,8 +110,7 @@ public final class MirrorOffsets implements OffsetStorageReader {
 
     @Override
     public <T> @Nullable Map<String, Object> offset(Map<String, T> partition) {
-        Map<String, ?> offset =
-                partition.equals(Mirror.WRITTEN) ? Map.of("topics", String.join(",", topics())) : own.get(partition);
+        Map<String, ?> offset = own.get(partition);
         return offset == null ? null : new HashMap<>(offset);
     }
 

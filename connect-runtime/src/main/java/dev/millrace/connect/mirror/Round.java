@@ -83,7 +83,7 @@ public final class Round {
         this.offsets = offsets;
         this.records = records;
         this.out = out;
-        this.known = new LinkedHashSet<>(offsets.topics());
+        this.known = new LinkedHashSet<>(offsets.writtenTopics());
     }
 
     /** Takes a row, or the record that stands for an empty table, before and after its conversion. */

@@ -202,8 +202,9 @@ record SourceFactory(
                 : storage.positionsOf(owner.task().connector(), services.adminFor(owner, held));
         return port == null
                 ? null
-                : new MirrorPositions(port, () -> Stream.concat(stored.topics().stream(), source.topics().stream())
-                        .collect(Collectors.toSet()));
+                : new MirrorPositions(
+                        port, () -> Stream.concat(stored.writtenTopics().stream(), source.topics().stream())
+                                .collect(Collectors.toSet()));
     }
 
     private LogRelay.Ports mirrorWork(Clients.Owner owner, List<AutoCloseable> held) {

@@ -187,7 +187,6 @@ class ComparisonTest {
         offsets.put(new SourceEvent.Offset(Map.of(Mirror.PARTITION, "#settings"), Map.of("digest", "a")));
         offsets.onCommit();
 
-        assertThat(offsets.topics()).containsExactly("t");
-        assertThat(offsets.offset(Mirror.WRITTEN)).containsEntry("topics", "t");
+        assertThat(offsets.writtenTopics()).containsExactly("t");
     }
 }

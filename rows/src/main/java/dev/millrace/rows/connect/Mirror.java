@@ -29,9 +29,6 @@ public final class Mirror {
     /** The source partition of the changes from a log. */
     public static final Map<String, String> LOG = Map.of(PARTITION, "#log");
 
-    /** The source partition whose field "topics" lists the topics with offsets, between commas. The worker derives it, and stores nothing. */
-    public static final Map<String, String> WRITTEN = Map.of(PARTITION, "#written");
-
     /** With a topic, names the source partition without whose offset a task that follows a log reads that table again. */
     public static final String TABLE_PREFIX = "#table:";
 

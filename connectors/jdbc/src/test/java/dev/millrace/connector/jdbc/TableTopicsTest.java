@@ -69,11 +69,6 @@ class TableTopicsTest extends LogFixture {
         if (kind != Kind.THREE_PLAIN_TASKS) {
             records.forEach(row -> source.offsets.put(Map.of(Mirror.PARTITION, row.topic()), Map.of("digest", "")));
         }
-        if (kind == Kind.COMPARING_MIRROR) {
-            List<String> topics =
-                    records.stream().map(SourceRecord::topic).distinct().toList();
-            source.offsets.put(Mirror.WRITTEN, Map.of("topics", String.join(",", topics)));
-        }
         return records;
     }
 

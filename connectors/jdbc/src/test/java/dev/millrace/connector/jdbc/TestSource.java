@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.millrace.connector.jdbc.source.JdbcSourceTask;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.MirrorOffsetReader;
 import dev.millrace.rows.contract.SourceEvent;
 import dev.millrace.rows.contract.TableSourceTask;
 import dev.millrace.testing.Patience;
@@ -27,7 +28,7 @@ import org.apache.kafka.connect.source.SourceTaskContext;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 
 /** Runs a source task as a worker with exactly-once support does: the records of a poll are stored with their offsets. */
-final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCloseable {
+final class TestSource implements SourceTaskContext, MirrorOffsetReader, AutoCloseable {
 
     final Map<String, String> settings = new HashMap<>();
     final Map<Map<String, ?>, Map<String, ?>> offsets = new ConcurrentHashMap<>();
@@ -80,6 +81,14 @@ final class TestSource implements SourceTaskContext, OffsetStorageReader, AutoCl
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Override
+    public List<String> writtenTopics() {
+        return offsets.keySet().stream()
+                .map(partition -> (String) partition.get(Mirror.PARTITION))
+                .filter(name -> name != null && !name.startsWith("#"))
+                .toList();
     }
 
     static boolean isClaim(Map<String, ?> partition) {

@@ -5,6 +5,7 @@ import dev.millrace.connector.jdbc.source.query.QualifiedName;
 import dev.millrace.connector.jdbc.source.query.Relations;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.MirrorOffsetReader;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,10 +60,11 @@ record EarlierTopics(SourceConfig config, Relations relations, OffsetStorageRead
         }
         TableName name = rivals.get(0).name();
         String prefix = config.topics.prefix();
-        return Stream.of(MirroredTables.PARTITION, Mirror.WRITTEN)
-                .flatMap(partition -> Stream.ofNullable(offsets.offset(partition)))
+        List<String> written = offsets instanceof MirrorOffsetReader ofMirror ? ofMirror.writtenTopics() : List.of();
+        Stream<String> logged = Stream.ofNullable(offsets.offset(MirroredTables.PARTITION))
                 .flatMap(listed -> Stream.of(
-                        String.valueOf(listed.get(MirroredTables.TOPICS)).split(",")))
+                        String.valueOf(listed.get(MirroredTables.TOPICS)).split(",")));
+        return Stream.concat(logged, written.stream())
                 .filter(topic -> topic.equalsIgnoreCase(prefix + name.table()))
                 .map(topic -> topic.substring(prefix.length()))
                 .map(former -> new TopicClaim(former, TableName.in(name.schema(), former), name, List.of()))
