@@ -53,6 +53,10 @@ public final class LogRelay {
     private int groupSteps;
     private boolean isInTransaction;
     private boolean isConsistent;
+
+    /** Whether tables were loaded while the log waited. Their rows may be from a later time than the log's next transactions. */
+    private boolean isAheadOfLog;
+
     private boolean hasCaughtUp;
 
     public LogRelay(
@@ -71,7 +75,9 @@ public final class LogRelay {
 
     public MirrorPositions.Standing standing() {
         return new MirrorPositions.Standing(
-                !isInTransaction, isConsistent, round == null ? Set.of() : round.changedTopics());
+                !isInTransaction && (isConsistent || !isAheadOfLog),
+                isConsistent,
+                round == null ? Set.of() : round.changedTopics());
     }
 
     /** Returns the number of rows that wait for their comparison. */
@@ -181,6 +187,7 @@ public final class LogRelay {
         } else if (event instanceof SourceEvent.Compare compare) {
             reading.include(compare.topics());
             reading.leaveGroupOpen();
+            isAheadOfLog = true;
             isInTransaction = true;
             urgent.add(reading::step);
             urgent.add(() -> {

@@ -37,7 +37,7 @@ final class WriterHistory {
 
     long generation;
 
-    /** The ends of the last announcement, and those of the last one of a first load. */
+    /** The ends of the last announcement, and those of a mirror's first load as far as they are known. */
     TopicEnds announced = TopicEnds.NONE;
 
     TopicEnds loaded = TopicEnds.NONE;
@@ -95,6 +95,9 @@ final class WriterHistory {
                 || ends.isBehind(announced, movable)) {
             return; // From a task that was replaced.
         }
+        if (record.loading() || (states.isEmpty() && record.input() == null && compactedUntil <= lastOffset)) {
+            loaded = ends;
+        }
         if (compactedUntil > lastOffset) {
             states.clear(); // Readers may have passed these, by positions that are gone.
         }
@@ -102,7 +105,6 @@ final class WriterHistory {
         announced = ends;
         base = Objects.requireNonNullElse(record.base(), offset);
         if (record.loading()) {
-            loaded = ends;
             return;
         }
         long number = record.input() == null ? offset : record.input().number();

@@ -43,7 +43,7 @@ public interface Positions {
     /** Returns whether a connector is deployed and has yet to claim its topics, which look plain until then. */
     boolean awaitsClaimOf(String connector);
 
-    /** Returns the ends of the first loads of these topics so far. Every position lies beyond them, so a job may read them early. */
+    /** Returns the ends of the first loads of these topics so far. No position lies before them, so they may be read early. */
     Map<TopicPartition, Long> loaded(Set<String> topics);
 
     /**
