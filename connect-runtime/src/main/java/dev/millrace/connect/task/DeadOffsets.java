@@ -21,6 +21,9 @@ final class DeadOffsets {
 
     private static final int RANGES_MAX = 1_000;
 
+    /** A step may be read again as a whole, so more are kept until their offsets are committed. */
+    private static final int UNCOMMITTED_RANGES_MAX = 100_000;
+
     /** Fits the default of offset.metadata.max.bytes. */
     private static final int COMMITTED_RANGES_MAX = 50;
 
@@ -43,7 +46,7 @@ final class DeadOffsets {
                         Math.max(before.getValue().timestampMax(), record.timestamp()))
                 : new Range(record.offset(), record.offset(), record.timestamp());
         known.put(range.first(), range);
-        if (known.size() > RANGES_MAX) {
+        if (known.size() > UNCOMMITTED_RANGES_MAX) {
             known.pollFirstEntry();
         }
     }
@@ -65,6 +68,9 @@ final class DeadOffsets {
         NavigableMap<Long, Range> known = ranges.get(partition);
         if (known == null) {
             return offset;
+        }
+        while (known.size() > RANGES_MAX && known.firstKey() < offset.offset()) {
+            known.pollFirstEntry();
         }
         return new OffsetAndMetadata(
                 offset.offset(),

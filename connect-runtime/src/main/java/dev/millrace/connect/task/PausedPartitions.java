@@ -17,6 +17,7 @@ final class PausedPartitions {
     /** Includes partitions that are away in a rebalance: connectors expect them to come back paused. */
     private final Set<TopicPartition> pausedByConnector = new HashSet<>();
 
+    private Set<TopicPartition> held = Set.of();
     private boolean resting;
 
     PausedPartitions(Consumer<byte[], byte[]> consumer) {
@@ -55,6 +56,14 @@ final class PausedPartitions {
         return pausedByConnector.contains(partition);
     }
 
+    /** Pauses the partitions that must wait for the end of a step. */
+    void hold(Set<TopicPartition> partitions) {
+        if (!held.equals(partitions)) {
+            held = Set.copyOf(partitions);
+            apply();
+        }
+    }
+
     void rest(boolean wanted) {
         resting = wanted;
         apply();
@@ -73,6 +82,7 @@ final class PausedPartitions {
             return;
         }
         Set<TopicPartition> paused = new HashSet<>(pausedByConnector);
+        paused.addAll(held);
         paused.retainAll(assigned);
         Set<TopicPartition> wanted = new HashSet<>(assigned);
         wanted.removeAll(paused);

@@ -3,6 +3,7 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.mirror.WithheldKeys.Outcome;
 import dev.millrace.connect.whole.Corrections;
+import dev.millrace.connect.whole.OpenStep;
 import dev.millrace.rows.connect.TableDescription;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Converts and transforms consumed records, and holds them until the connector accepts them. Task's thread only. */
 final class SinkBatch {
@@ -121,10 +123,12 @@ final class SinkBatch {
     }
 
     /** Returns a copy for the connector. It may hold the records for long, and only a report needs their consumed bytes. */
-    List<SinkRecord> toPut() {
+    List<SinkRecord> toPut(@Nullable OpenStep step) {
         List<SinkRecord> copy = new ArrayList<>(records.size());
         for (ConsumedRecord record : records) {
-            copy.add(settings.reportsErrants() ? record : record.plain());
+            if (step == null || step.takes(record.position(), record)) {
+                copy.add(settings.reportsErrants() ? record : record.plain());
+            }
         }
         return copy;
     }

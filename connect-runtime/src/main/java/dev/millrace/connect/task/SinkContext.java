@@ -1,6 +1,7 @@
 package dev.millrace.connect.task;
 
 import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
     private volatile boolean commitRequested;
     private volatile boolean reporterTaken;
     private boolean wholeTransactions;
+    private @Nullable SinkStep step;
 
     SinkContext(
             Map<String, String> config,
@@ -150,6 +152,15 @@ public final class SinkContext implements SinkTaskContext, TableSinkContext {
         return whole.awaitCorrection(
                 new TopicPartition(refused.originalTopic(), refused.originalKafkaPartition()),
                 refused.originalKafkaOffset());
+    }
+
+    @Override
+    public @Nullable SinkStep step() {
+        return step;
+    }
+
+    void setStep(@Nullable SinkStep ofBatch) {
+        step = ofBatch;
     }
 
     boolean wantsWholeTransactions() {

@@ -2,18 +2,23 @@ package dev.millrace.connect.task;
 
 import dev.millrace.connect.mirror.PartitionReader;
 import dev.millrace.connect.mirror.Scratch;
+import dev.millrace.rows.position.Positions;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The further means of a sink task that reads a mirror. They cost nothing before their first use.
  *
  * @param uncommittedReader creates a consumer without a group
  * @param filter the settings of each transformation up to the last filter; none without a filter
+ * @param stepScratch is freed after each step
  */
 public record SinkPorts(
         Supplier<Consumer<byte[], byte[]>> uncommittedReader,
         PartitionReader records,
         Scratch scratch,
-        List<String> filter) {}
+        List<String> filter,
+        @Nullable Positions positions,
+        Scratch stepScratch) {}

@@ -3,7 +3,11 @@ package dev.millrace.connect.task;
 import dev.millrace.connect.health.Vitals;
 import dev.millrace.connect.whole.Corrections;
 import dev.millrace.connect.whole.HeldMemory;
+import dev.millrace.connect.whole.OpenStep;
+import dev.millrace.connect.whole.SinkSteps;
 import dev.millrace.connect.whole.WholeTransactions;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,6 +59,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private final TaskClock clock;
     private final PausedPartitions pauses;
     private final WholeTransactions whole;
+    private final SinkSteps steps;
     private final SinkOffsets offsets;
     private final SinkOffsetReset reset;
     private final SinkLag lag;
@@ -92,6 +97,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         this.clock = clock;
         this.pauses = new PausedPartitions(consumer);
         this.whole = new WholeTransactions(new SinkInput(consumer, pauses, ports), HeldMemory.HEAP);
+        this.steps = new SinkSteps(whole, ports.positions(), ports.stepScratch(), this::seek, pauses::hold);
         var filter = new Transformations<>(
                 transformations.links().subList(0, ports.filter().size()));
         var deletes = new FilteredDeletes(ports, record -> filter.apply(converters.fromBroker(record)), clock);
@@ -175,6 +181,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             commit(nowMs);
         }
         if (redeliverAtMs > 0 && nowMs >= redeliverAtMs) {
+            failWithoutCorrection();
             deliver();
             rewind();
         }
@@ -185,7 +192,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         boolean anythingCame = poll(nowMs);
         settings.counters().undelivered(batch.records().size());
         InputEnd end = settings.counters().ledger().orders().inputEnd();
-        if (end != null && redeliverAtMs == 0 && !paused) {
+        if (end != null && redeliverAtMs == 0 && !paused && steps.step() == null) {
             approach(end, nowMs);
         }
         lag.update(nowMs, batch.records().size());
@@ -204,6 +211,17 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         return 0;
     }
 
+    /** Ends a finite run whose last position has a row that the target refuses. */
+    private void failWithoutCorrection() {
+        boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
+        if (inputHasEnded
+                && retried != null
+                && Problem.from(retried).code() == Code.BAD_ROW
+                && steps.hasFailedAtNewest()) {
+            throw instance.failure(retried);
+        }
+    }
+
     private void lookForCorrection() {
         boolean inputHasEnded = settings.counters().ledger().orders().inputEnd() != null;
         Corrections.State state = whole.corrections().step();
@@ -217,6 +235,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             Set<TopicPartition> partitions = offsets.partitions();
             Map<TopicPartition, OffsetAndMetadata> written = instance.task().preCommit(deliverable(partitions));
             instance.task().close(partitions);
+            steps.abandon();
             written.forEach((partition, next) -> seek(partition, next.offset()));
             instance.task().open(partitions);
             rewind();
@@ -230,18 +249,19 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         long timeoutMs = context.takeTimeout(untilMs - nowMs);
         long pollMsMax = settings.counters().ledger().orders().isEndExpected() ? POLL_NEAR_END_MS_MAX : POLL_MS_MAX;
         boolean gathers = context.wantsWholeTransactions() && !paused && redeliverAtMs == 0;
-        boolean hasMore = gathers && whole.hasMore();
+        boolean hasMore = gathers && steps.hasMore();
+        long waitMs = Math.max(0, Math.min(timeoutMs, pollMsMax));
         ConsumerRecords<byte[], byte[]> polled;
         try {
             polled = hasMore
                     ? ConsumerRecords.empty()
-                    : fetch(Duration.ofMillis(Math.max(0, Math.min(timeoutMs, pollMsMax))));
+                    : fetch(Duration.ofMillis(gathers ? steps.awaitPosition(waitMs) : waitMs));
         } catch (WakeupException e) {
             LOG.trace("Woken: task={}", settings.id());
             return false;
         }
-        ConsumerRecords<byte[], byte[]> records = gathers ? whole.step(polled) : polled;
-        if (records.isEmpty() && (hasMore || !polled.isEmpty())) {
+        ConsumerRecords<byte[], byte[]> records = gathers ? steps.next(polled, nowMs) : polled;
+        if (records == null) {
             // An empty batch would tell the connector that the load has ended.
             context.timeout(timeoutMs);
             return true;
@@ -258,6 +278,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             }
         } catch (TaskStoppingException e) {
             offsets.unread(records);
+            steps.abandon();
             batch.records().clear();
             return false;
         }
@@ -274,7 +295,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (OffsetOutOfRangeException e) {
             try {
                 // The policy applies to the first offset that the connector lacks.
-                if (e.partitions().stream().noneMatch(whole::unread)) {
+                if (e.partitions().stream().anyMatch(steps.starts()::containsKey)) {
+                    steps.abandon();
+                } else if (e.partitions().stream().noneMatch(whole::unread)) {
                     reset.apply(e);
                 }
             } catch (TimeoutException again) {
@@ -287,8 +310,11 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void deliver() {
         settings.errors().awaitReports(); // A connector that stores its own offsets commits them in put.
         long waitMs = 0;
+        boolean wasRetrying = redeliverAtMs > 0 || steps.isRetrying();
         try {
-            if (search.hasWork()) {
+            if (steps.step() != null) {
+                putStep();
+            } else if (search.hasWork()) {
                 waitMs = search.step();
             } else {
                 put();
@@ -296,7 +322,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         } catch (RetriableException e) {
             Failures.throwIfOutOfMemory(e);
             retried = e;
-            waitMs = context.takeTimeout(REDELIVERY_MS);
+            waitMs = Math.max(context.takeTimeout(REDELIVERY_MS), steps.onFailure(clock.nowMs()));
             LOG.warn("Put will be tried again in {} ms: task={} error={}", waitMs, settings.id(), e.toString());
             settings.counters().waitAfter(Failures.problem(e));
             redeliverIn(waitMs);
@@ -311,13 +337,44 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (redeliverAtMs > 0) {
             redeliverAtMs = 0;
             pauses.rest(paused);
+        }
+        if (wasRetrying && !steps.isRetrying()) {
             vitals.onPassed();
         }
     }
 
+    /** The search for a bad record writes parts of batches, so it works outside steps. */
+    private void putStep() {
+        for (OpenStep step = steps.step(); step != null; ) {
+            context.setStep(step);
+            try {
+                if (search.hasWork()) {
+                    step.split();
+                } else {
+                    instance.task().put(batch.toPut(step));
+                    settings.errors().throwIfRefused();
+                }
+            } catch (RetriableException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                if (!instance.mayBlameRecord(e)) {
+                    throw instance.failure(e);
+                }
+                step.split();
+            } finally {
+                context.setStep(null);
+            }
+            boolean repeats = steps.onWritten(step);
+            rewind();
+            step = repeats ? steps.step() : null;
+        }
+        batch.onAccepted(batch.records());
+        batch.records().clear();
+    }
+
     private void put() {
         try {
-            instance.task().put(batch.toPut());
+            instance.task().put(batch.toPut(null));
             settings.errors().throwIfRefused();
         } catch (RetriableException e) {
             throw e;
@@ -381,6 +438,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
     private void changePaused(boolean pause, long nowMs) {
         paused = pause;
         if (pause) {
+            steps.abandon();
             commit(nowMs);
         }
         pauses.rest(paused || redeliverAtMs > 0);
@@ -395,6 +453,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         if (!assigned.isEmpty()) {
             context.takeRewinds().forEach((partition, offset) -> {
                 if (assigned.contains(partition)) {
+                    steps.beforeSeek();
                     seek(partition, offset);
                 } else {
                     LOG.warn("Not assigned, so not moved: task={} partition={}", settings.id(), partition);
@@ -423,6 +482,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             safe = instance.task().preCommit(deliverable);
         } catch (RuntimeException e) {
             Failures.throwIfOutOfMemory(e);
+            steps.abandon();
             if (!search.start(e)) {
                 settings.counters().waitAfter(Failures.problem(e));
                 LOG.error("Offsets not committed, reading again from the last commit: task={}", settings.id(), e);
@@ -434,7 +494,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         rewind();
         settings.errors().awaitReports(); // Connectors also report records while they flush.
         // A connector that accepts a record may only hold it.
-        if (redeliverAtMs == 0 && offsets.advanceTo(safe == null || safe.isEmpty() ? deliverable : safe)) {
+        if (redeliverAtMs == 0
+                && !steps.isRetrying()
+                && offsets.advanceTo(safe == null || safe.isEmpty() ? deliverable : safe)) {
             vitals.onPassed();
         }
         if (safe == null || safe.isEmpty()) {
@@ -450,7 +512,9 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             offsets.moveToPositions(partitions);
         }
         settings.errors().awaitReports();
-        return offsets.delivered(partitions);
+        Map<TopicPartition, OffsetAndMetadata> delivered = offsets.delivered(partitions);
+        steps.starts().forEach((partition, start) -> delivered.replace(partition, new OffsetAndMetadata(start)));
+        return delivered;
     }
 
     @Override
@@ -460,6 +524,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
         pauses.assigned();
         lag.onAssigned();
         if (!partitions.isEmpty()) {
+            steps.onRebalance();
             instance.task().open(partitions);
             rewind(); // The consumer returns records right after this callback, within the same poll.
             reset.onOpened();
@@ -496,6 +561,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
      * fail.
      */
     private void commitAndRelease(Collection<TopicPartition> partitions) {
+        steps.abandon();
         rewind();
         Map<TopicPartition, OffsetAndMetadata> safe = Map.of();
         try {
@@ -520,6 +586,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
 
     private void release(Collection<TopicPartition> partitions) {
         try {
+            steps.abandon();
             instance.task().close(partitions);
         } finally {
             forget(partitions);

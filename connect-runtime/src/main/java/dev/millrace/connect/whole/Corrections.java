@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks ahead for a later record of a mirror's row that the target has refused. The sink then reads its input again without the rows
  * that are superseded up to there. All transactions up to the correction become one, so no reader of the target misses such a row.
- * Task's thread only.
+ * This serves records outside steps, such as those of a first load. Task's thread only.
  */
 public final class Corrections {
 

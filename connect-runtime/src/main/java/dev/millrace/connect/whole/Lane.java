@@ -129,11 +129,19 @@ final class Lane {
                 : runs.getFirst().records.getFirst().record().offset();
     }
 
-    /** Moves records of the first run to a list until they have this size, and returns their size. */
-    long release(List<ConsumerRecord<byte[], byte[]>> released, long wantedBytes) {
+    long endIn(Map<TopicPartition, Long> ends) {
+        return ends.getOrDefault(partition, 0L);
+    }
+
+    boolean hasRecordBefore(long end) {
+        return !runs.isEmpty() && firstOffset() < end;
+    }
+
+    /** Moves records of the first run to a list until they have this size or reach an end, and returns their size. */
+    long release(List<ConsumerRecord<byte[], byte[]>> released, long wantedBytes, long end) {
         Run run = runs.getFirst();
         long before = bytes;
-        while (!run.records.isEmpty() && before - bytes < wantedBytes) {
+        while (!run.records.isEmpty() && before - bytes < wantedBytes && firstOffset() < end) {
             Held held = run.records.removeFirst();
             released.add(held.record());
             count(run, -held.bytes());

@@ -15,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
@@ -24,6 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which consumed records a sink gets next, so that each batch has whole {@link Group}s, in the order of their numbers.
+ * It does so for the topics without positions; {@link SinkSteps} leads the others.
  *
  * <p>A consumer sees a group's first record only after all of them are written. They thus lie below the high watermarks that are
  * looked up afterwards. The group is whole when each partition has reached its watermark or shows another group. Only held records
@@ -52,15 +56,18 @@ public final class WholeTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(WholeTransactions.class);
 
     /** A batch of this size gets no further group. */
-    private static final long BATCH_BYTES = 2_000_000;
+    static final long BATCH_BYTES = 2_000_000;
 
     /** The next poll may read this many offsets: 500 records, each with a commit marker. */
     private static final int POLL_OFFSETS = 1_000;
 
-    private final Input input;
+    final Input input;
     private final HeldMemory memory;
     private final Corrections corrections;
     private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
+
+    /** The lanes of the topics that have positions. {@link SteppedLanes} releases their records. */
+    final Map<TopicPartition, Lane> stepped = new LinkedHashMap<>();
 
     /** The last group of each mirror that was too large. */
     private final Map<String, Group> inParts = new HashMap<>();
@@ -92,7 +99,8 @@ public final class WholeTransactions {
     /** Notes a row that the target has refused. Returns whether it is a mirror's, whose correction may come. */
     public boolean awaitCorrection(TopicPartition partition, long offset) {
         Lane lane = lanes.get(partition);
-        return lane != null && lane.mirror != null && corrections.await(partition, offset);
+        return (lane == null ? stepped.containsKey(partition) : lane.mirror != null)
+                && corrections.await(partition, offset);
     }
 
     public void onAssigned(Collection<TopicPartition> partitions) {
@@ -102,6 +110,7 @@ public final class WholeTransactions {
 
     public void onRevoked(Collection<TopicPartition> partitions) {
         partitions.forEach(lanes::remove);
+        partitions.forEach(stepped::remove);
         corrections.onRevoked(partitions);
         reserve(0);
     }
@@ -109,6 +118,24 @@ public final class WholeTransactions {
     /** Drops the records of a partition in which the task has moved the consumer. */
     public void onSeek(TopicPartition partition) {
         lanes.replace(partition, new Lane(partition));
+        stepped.replace(partition, new Lane(partition));
+    }
+
+    /** Moves the lanes whose topics have got or lost their positions, and returns the topics that have some. */
+    Set<String> sortLanes(Predicate<String> isStepped) {
+        for (Lane lane : Stream.concat(lanes.values().stream(), stepped.values().stream())
+                .toList()) {
+            boolean steps = isStepped.test(lane.partition.topic());
+            if ((steps ? lanes : stepped).remove(lane.partition) != null) {
+                (steps ? stepped : lanes).put(lane.partition, lane);
+                holding = true;
+            }
+        }
+        return stepped.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+    }
+
+    Set<TopicPartition> plainPartitions() {
+        return lanes.keySet();
     }
 
     /** Moves the consumer back to a partition's held records, and drops them. Returns whether there were any. */
@@ -123,7 +150,7 @@ public final class WholeTransactions {
 
     /** Returns the first offset that is read and not released; negative if there is none. */
     public long firstHeld(TopicPartition partition) {
-        Lane lane = lanes.get(partition);
+        Lane lane = lanes.getOrDefault(partition, stepped.get(partition));
         return lane == null ? Lane.NONE : lane.firstOffset();
     }
 
@@ -137,7 +164,11 @@ public final class WholeTransactions {
     }
 
     public boolean isHolding() {
-        return holding;
+        return holding || holdsStepped();
+    }
+
+    boolean holdsStepped() {
+        return stepped.values().stream().anyMatch(lane -> lane.firstOffset() >= 0);
     }
 
     /** Returns whether the last batch was full. The next step must then come without a poll. */
@@ -185,6 +216,14 @@ public final class WholeTransactions {
         }
     }
 
+    /** Notes the mirror of a stepped lane's records, and whether they are its changes. */
+    void noteMirror(Lane lane, List<ConsumerRecord<byte[], byte[]>> records) {
+        lane.mirror = Group.mirrorOf(records.get(records.size() - 1));
+        if (lane.mirror != null && hasNumbers(records)) {
+            topics.add(lane.partition.topic());
+        }
+    }
+
     private static boolean hasNumbers(List<ConsumerRecord<byte[], byte[]>> records) {
         for (ConsumerRecord<byte[], byte[]> record : records) {
             if (record.headers().lastHeader(Mirror.TRANSACTION) != null) {
@@ -224,7 +263,9 @@ public final class WholeTransactions {
         for (Lane lane : lanes.values()) {
             if (lane.startsWith(group) && batchBytes < batchBytesMax) {
                 batchBytes += lane.release(
-                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()), batchBytesMax - batchBytes);
+                        batch.computeIfAbsent(lane.partition, absent -> new ArrayList<>()),
+                        batchBytesMax - batchBytes,
+                        Long.MAX_VALUE);
             }
         }
         return batchBytes > before;
@@ -278,7 +319,7 @@ public final class WholeTransactions {
                 && (lane.mirror == null ? lane.arrivalStep < limits.step() : lane.mirror.equals(group.mirror()));
     }
 
-    private long position(Lane lane) {
+    long position(Lane lane) {
         return lane.isParked() ? lane.parkedAt : input.position(lane.partition);
     }
 
@@ -298,8 +339,7 @@ public final class WholeTransactions {
     /** Parks the lanes that are far ahead, and reads on in those that the next groups need. */
     private void steer() {
         Collection<Group> next = nextGroups();
-        long busy = lanes.values().stream().filter(lane -> !lane.runs.isEmpty()).count();
-        long share = memory.aheadBytesMax() / Math.max(1, busy);
+        long share = shareOf(lanes.values());
         for (Lane lane : lanes.values()) {
             Run first = lane.runs.peekFirst();
             long needed = first != null && next.contains(first.group) ? first.bytes : 0;
@@ -315,6 +355,12 @@ public final class WholeTransactions {
             }
         }
         keepFetchesShort();
+    }
+
+    /** Returns how many bytes each of these lanes may read ahead. */
+    long shareOf(Collection<Lane> all) {
+        long busy = all.stream().filter(lane -> !lane.runs.isEmpty()).count();
+        return memory.aheadBytesMax() / Math.max(1, busy);
     }
 
     /** A consumer fetches in advance. If all partitions are at their ends then, parked ones must wait for that fetch to time out. */
@@ -336,7 +382,7 @@ public final class WholeTransactions {
         }
     }
 
-    private void resume(Lane lane) {
+    void resume(Lane lane) {
         if (lane.isParked()) {
             input.seek(lane.partition, lane.parkedAt);
             lane.parkedAt = Lane.NONE;

@@ -1,4 +1,4 @@
-/** Holds a mirror's records at a sink until their transactions are whole. */
+/** Holds records at a sink until they make up a position, or else whole transactions of a mirror. */
 @Deterministic
 package dev.millrace.connect.whole;
 

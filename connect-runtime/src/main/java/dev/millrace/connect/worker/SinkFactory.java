@@ -77,7 +77,11 @@ record SinkFactory(
                                         clients.sinkConsumerSettings(owner), IsolationLevel.READ_UNCOMMITTED)),
                         held(held, BoundedReader.of(clients.sinkConsumerSettings(owner))),
                         held(held, new ScratchFile(config.jobs().stateDir())),
-                        filterSettings(connectorConfig)),
+                        filterSettings(connectorConfig),
+                        Clients.readsElsewhere(connectorConfig)
+                                ? null
+                                : services.storage().positionsOf(owner.task().connector(), admin),
+                        held(held, new ScratchFile(config.jobs().stateDir()))),
                 plugins.transformations(connectorConfig),
                 plugins.converters(connectorConfig),
                 services.topicsInUse(owner.task()),

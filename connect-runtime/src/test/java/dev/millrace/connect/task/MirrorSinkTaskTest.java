@@ -8,11 +8,17 @@ import dev.millrace.connect.mirror.Blocks;
 import dev.millrace.connect.mirror.MirrorRecords;
 import dev.millrace.connect.plan.TaskId;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.position.Positions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,6 +35,7 @@ import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.apache.kafka.connect.storage.StringConverter;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** A sink's worker over a mirror's topic with two partitions. The target refuses the value "bad". */
@@ -44,12 +51,14 @@ class MirrorSinkTaskTest {
     private final MockConsumer<byte[], byte[]> ends = new MockConsumer<>("earliest");
     private final ScriptedSink sink = new ScriptedSink();
     private final List<String> batches = new ArrayList<>();
+    private final FakePositions positions = new FakePositions();
     private WorkerSinkTask task;
     private int transactions;
     private String refused = "bad";
 
     static SinkPorts withoutMirror(Consumer<byte[], byte[]> ends) {
-        return new SinkPorts(() -> ends, (partition, offset, end, records) -> end, new Blocks(), List.of());
+        return new SinkPorts(
+                () -> ends, (partition, offset, end, records) -> end, new Blocks(), List.of(), null, new Blocks());
     }
 
     static FilteredDeletes withoutFilter(Consumer<byte[], byte[]> ends) {
@@ -106,7 +115,7 @@ class MirrorSinkTaskTest {
                         TopicIdLookup.NONE,
                         "earliest"),
                 consumer,
-                new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted)),
+                new SinkPorts(() -> ends, this::read, new Blocks(), List.of(unwanted), positions, new Blocks()),
                 new Transformations<>(List.of(Links.of(new Filter(unwanted)))),
                 new Converters(
                         new StringConverter(), new StringConverter(), new SimpleHeaderConverter(), Object::getClass),
@@ -163,7 +172,11 @@ class MirrorSinkTaskTest {
                         change.length() == 1 ? null : change.substring(2).getBytes(UTF_8));
             }
         }
-        for (int step = 0; step < 50; step++) {
+        run(50);
+    }
+
+    private void run(int steps) {
+        for (int step = 0; step < steps; step++) {
             for (TopicPartition partition : PARTITIONS) {
                 var records = recordsOf(partition.partition());
                 List.of(ends, consumer)
@@ -283,5 +296,126 @@ class MirrorSinkTaskTest {
         }
 
         assertThat(batches).containsExactly("1-yes", "1");
+    }
+
+    @Nested
+    class WithPositions {
+        /** Fills a batch. */
+        private static final String LARGE = "x".repeat(500_000);
+
+        private BiConsumer<SinkStep, SinkRecord> onRecord = (step, record) -> {};
+
+        /** Notes the keys of each batch, with a full stop at the end of a pass, and in brackets outside a step. */
+        @BeforeEach
+        void writeSteps() {
+            positions.kind = Positions.Kind.STEPPED;
+            sink.onPut = context -> {
+                SinkStep step = TableSinkContext.of(context).step();
+                List<SinkRecord> batch = List.copyOf(sink.records);
+                sink.records.clear();
+                batch.forEach(record -> onRecord.accept(step, record));
+                String keys = batch.stream()
+                        .map(record -> (String) record.key())
+                        .sorted()
+                        .collect(Collectors.joining());
+                batches.add(step == null ? "(" + keys + ")" : step.isLastBatch() ? keys + "." : keys);
+            };
+        }
+
+        private void announce(long even, long odd, int steps) {
+            positions.ends = Map.of(PARTITIONS.get(0), even, PARTITIONS.get(1), odd);
+            run(steps);
+        }
+
+        @Test
+        void records_wait_for_their_position_and_a_small_step_is_one_batch() {
+            commit("1=a 2=a", "3=a", "4=a");
+            assertThat(batches).isEmpty();
+            assertThat(counters.idle()).isFalse();
+
+            announce(1, 2, 10);
+            announce(2, 2, 10);
+
+            assertThat(batches).containsExactly("123.", "4.");
+            assertThat(counters.idle()).isTrue();
+        }
+
+        @Test
+        void the_rest_of_a_first_load_comes_before_the_first_step() {
+            commit("1=a 2=a 3=a");
+            positions.loaded = Map.of(PARTITIONS.get(1), 1L);
+
+            announce(1, 2, 10);
+
+            assertThat(batches).containsExactly("(1)", "23.");
+        }
+
+        @Test
+        void no_offset_of_an_open_step_is_committed_and_a_pause_starts_it_over() {
+            commit("1=" + LARGE);
+            announce(0, 2, 20);
+            assertThat(consumer.committed(Set.copyOf(PARTITIONS)).values()).allMatch(offset -> offset.offset() == 0);
+
+            task.step(clock.nowMs, true);
+            commit("3=a");
+
+            assertThat(batches).containsExactly("1", "1", "3.");
+        }
+
+        @Test
+        void a_step_goes_on_if_its_position_no_longer_holds() {
+            positions.keepsOldPositions = false;
+            commit("1=" + LARGE + " 3=" + LARGE + " 5=a");
+
+            announce(0, 2, 1);
+            announce(0, 3, 10);
+
+            assertThat(batches).containsExactly("1", "3", "5.");
+        }
+
+        @Test
+        void a_further_pass_has_the_records_that_were_put_off() {
+            Set<Object> keys = new HashSet<>(Set.of("3"));
+            onRecord = (step, record) -> {
+                if (keys.remove(record.key())) {
+                    step.putOff(record);
+                }
+            };
+            commit("1=a 2=a 3=a");
+
+            announce(1, 2, 10);
+
+            assertThat(batches).containsExactly("123.", "3.");
+        }
+
+        @Test
+        void a_split_step_comes_again_outside_any_step() {
+            onRecord = (step, record) -> Optional.ofNullable(step).ifPresent(SinkStep::split);
+            commit("1=a 2=a 3=a 4=a");
+
+            announce(1, 2, 10);
+
+            assertThat(batches).containsExactly("123.", "(123)");
+        }
+
+        @Test
+        void a_refused_step_waits_for_a_position_with_its_correction_unless_the_input_has_ended() {
+            onRecord = (step, record) -> {
+                if (step.restarts() == 0) {
+                    step.restart();
+                } else if (refused.equals(record.value()) && !step.isSuperseded(record)) {
+                    throw Code.BAD_ROW.of("waits").inside(RetriableException::new);
+                }
+            };
+            commit("1=bad", "1=a", "3=bad");
+            announce(0, 1, 20);
+            assertThat(counters.lastError()).asString().isEqualTo("waits");
+
+            announce(0, 2, 20);
+            assertThat(counters.lastError()).isNull();
+
+            counters.ledger().orders().flushAt(Map.of(PARTITIONS.get(1), 3L));
+            assertThatThrownBy(() -> announce(0, 3, 20)).hasMessage("waits");
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTaskContext;
+import org.jspecify.annotations.Nullable;
 
 /** The services that Millrace's worker adds to the context of a sink task. The defaults are the answers on Kafka Connect. Task's thread only. */
 public interface TableSinkContext {
@@ -29,13 +30,18 @@ public interface TableSinkContext {
         return Set.of();
     }
 
-    /** Asks for batches that end at a {@link SourceEvent.Commit} of their mirrors. Returns a live view of the topics that have had such changes. */
+    /** Asks for steps, or else for batches that end at a {@link SourceEvent.Commit} of their mirrors. Returns a live view of the topics that have had such changes. */
     default Set<String> requestWholeTransactions() {
         return Set.of();
     }
 
+    /** Returns the step of the present batch, in a sink that has requested whole transactions; null for records without positions. */
+    default @Nullable SinkStep step() {
+        return null;
+    }
+
     /**
-     * Reports a row that the target refuses, in a sink that has requested whole transactions. After true, the task throws a
+     * Reports a row that the target refuses outside a step, in such a sink. After true, the task throws a
      * RetriableException. Once a later record supersedes the row, the worker closes and opens the partitions, and goes on without it.
      */
     default boolean awaitCorrection(SinkRecord refused) {

@@ -1,5 +1,6 @@
 package dev.millrace.connector.jdbc;
 
+import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,7 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     final List<SinkRecord> setAside = new ArrayList<>();
     final List<String> reasons = new ArrayList<>();
     Set<String> mirrored = Set.of();
+    SinkStep step;
     long timeoutMs = -1;
 
     /** The id of all topics; null for a worker that knows none. */
@@ -76,6 +78,11 @@ public final class Worker implements SinkTaskContext, TableSinkContext {
     @Override
     public Set<String> requestWholeTransactions() {
         return mirrored;
+    }
+
+    @Override
+    public SinkStep step() {
+        return step;
     }
 
     @Override

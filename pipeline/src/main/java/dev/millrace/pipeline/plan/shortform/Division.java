@@ -10,6 +10,7 @@ import dev.millrace.rows.contract.end.WriteMode;
 import dev.millrace.rows.contract.problem.Text;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class Division {
     /** The topics whose records must stay in one order, each with the reason. */
     private final Map<Topics, Object> undivided = new LinkedHashMap<>();
 
+    private final Set<Topics> mirrored = new HashSet<>();
     private final List<Text> limits = new ArrayList<>();
 
     Division(Pipeline pipeline, Map<String, JobTopics> jobs) {
@@ -41,6 +43,7 @@ final class Division {
     /** Notes the order that the topics of a source need. Call this and {@link #noteSink} for all parts before the first is divided. */
     void noteSource(SourceDraft source) {
         if (source.isMirror()) {
+            mirrored.addAll(source.possibleTopics());
             keepOrder(source.possibleTopics(), "a mirror keeps transactions whole");
         } else if (source.keys() == KeyKind.NONE
                 && jobs.values().stream()
@@ -106,7 +109,27 @@ final class Division {
                         : Optional.empty())
                 .or(() -> readsJavaJob && draft.has(Trait.DATABASE)
                         ? Optional.of("the columns for the keys of a job in Java are found from its rows")
-                        : Optional.empty()));
+                        : Optional.empty())
+                .or(() ->
+                        draft.has(Trait.DATABASE) && followingMirrors().stream().anyMatch(draft::reads)
+                                ? Optional.of("its tables change together, as their source does")
+                                : Optional.empty()));
+    }
+
+    /** Returns the topics of mirrors, and those that jobs compute from them. */
+    private Set<Topics> followingMirrors() {
+        Set<Topics> found = new HashSet<>(mirrored);
+        for (int known = 0; known < found.size(); ) {
+            known = found.size();
+            for (JobTopics job : jobs.values()) {
+                if (!job.inputPatterns().isEmpty()
+                        || job.inputs().stream().map(Topics::one).anyMatch(input -> found.stream()
+                                .anyMatch(input::overlaps))) {
+                    job.outputs().forEach(output -> found.add(Topics.one(output)));
+                }
+            }
+        }
+        return found;
     }
 
     private boolean isQuery(String job) {

@@ -22,6 +22,7 @@ public enum Code {
     LEFT_OUT,
     STALE_OFFSETS,
     INCOMPLETE_TARGET,
+    HELD_BACK,
     NO_CHANGE_LOG,
     RETAINED_LOG,
     OUT_OF_MEMORY,

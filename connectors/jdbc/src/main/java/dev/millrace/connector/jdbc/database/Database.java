@@ -47,6 +47,10 @@ public final class Database implements AutoCloseable {
         void await();
     }
 
+    interface Request<T> {
+        T run() throws SQLException;
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     /** Keeps the tasks of this worker from writing to a database while one defines a table there, where the database does not. */
@@ -68,6 +72,9 @@ public final class Database implements AutoCloseable {
     private final long releaseAfterMs;
     private final TableTerms terms = new TableTerms();
     private volatile boolean isLoading;
+
+    /** The database's thread only. */
+    private @Nullable LongTransaction longTransaction;
 
     private Database(ConnectionConfig config, int idleTimeoutMs, @Nullable Contact contact) {
         this.isWatched = contact != null;
@@ -160,9 +167,18 @@ public final class Database implements AutoCloseable {
     }
 
     private <T> T withHandle(HandleCallback<T, SQLException> work) {
+        return request(() -> longTransaction == null ? jdbi.withHandle(work) : longTransaction.run(work, true));
+    }
+
+    @SuppressWarnings("ReturnValueIgnored") // The caller waits only for the end.
+    Running startRequest(Request<?> work) {
+        return thread.start(() -> request(work))::get;
+    }
+
+    private <T> T request(Request<T> work) {
         contact.onRequest(this);
         try {
-            return jdbi.withHandle(work);
+            return work.run();
         } catch (SQLException e) {
             throw dropSpoiled(new ConnectionException(e));
         } catch (JdbiException e) {
@@ -171,8 +187,10 @@ public final class Database implements AutoCloseable {
             contact.onRequestEnd(this);
             if (releaseAfterMs > 0) {
                 thread.whenIdle(isLoading ? LOAD_GAP_MS_MAX : releaseAfterMs, () -> {
-                    isLoading = false;
-                    connection.close();
+                    if (longTransaction == null) {
+                        isLoading = false;
+                        connection.close();
+                    }
                 });
             }
         }
@@ -200,6 +218,44 @@ public final class Database implements AutoCloseable {
     /** Starts a {@link #transaction} and returns at once. All later work waits for its end. */
     public Running startTransaction(HandleConsumer<SQLException> work) {
         return start(definitions.readLock(), work);
+    }
+
+    public LongTransaction begin() {
+        return thread.call(() -> request(() -> {
+            var begun = new LongTransaction(this, jdbi.open());
+            if (locksDefinitions()) {
+                definitions.readLock().lock();
+            }
+            longTransaction = begun;
+            return begun.run(handle -> inTransaction(handle.begin(), open -> begun), false);
+        }));
+    }
+
+    /** Rolls back the {@link LongTransaction}, if one is open. */
+    public void rollBack() {
+        startRequest(() -> {
+                    endLongTransaction();
+                    return true;
+                })
+                .await();
+    }
+
+    void endLongTransaction() {
+        LongTransaction ended = longTransaction;
+        if (ended == null) {
+            return;
+        }
+        longTransaction = null;
+        try {
+            ended.close();
+        } catch (JdbiException e) {
+            LOG.debug("not rolled back, so the connection is closed: error={}", explain(e));
+            connection.close();
+        } finally {
+            if (locksDefinitions()) {
+                definitions.readLock().unlock();
+            }
+        }
     }
 
     /** Runs work in a transaction whose waits are limited, within a {@link #call}. */
@@ -273,11 +329,18 @@ public final class Database implements AutoCloseable {
     }
 
     private Running start(Lock lock, HandleConsumer<SQLException> work) {
-        return thread.start(() -> locked(lock, handle -> inTransaction(handle, work.asCallback())))::get;
+        return thread.start(() -> {
+            endLongTransaction();
+            return locked(lock, handle -> inTransaction(handle, work.asCallback()));
+        })::get;
+    }
+
+    private boolean locksDefinitions() {
+        return config.dialect().losesRowsOfAlteredTables() || sharesFile();
     }
 
     private <T> T locked(Lock lock, HandleCallback<T, SQLException> work) {
-        if (!config.dialect().losesRowsOfAlteredTables() && !sharesFile()) {
+        if (!locksDefinitions()) {
             return withHandle(work);
         }
         lock.lock();

@@ -3,6 +3,7 @@ package dev.millrace.connector.jdbc.sink;
 import dev.millrace.connector.jdbc.sink.row.KeylessRows;
 import dev.millrace.connector.support.RefusedRecord;
 import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.OffsetSet;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -30,6 +31,9 @@ final class BadRecords {
     /** Those of unfinished batches. Workers deliver the same objects again. */
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** Those of an unfinished step, whose records are converted again for each attempt. */
+    private OffsetSet reportedInStep = new OffsetSet();
+
     BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
         this.context = context;
         this.config = config;
@@ -49,23 +53,36 @@ final class BadRecords {
         boolean isReplaceable = Mirror.isKeyless(record)
                 || (config.rowRules().primaryKey().usesRecordKey()
                         && config.rowRules().isIdempotent(record));
+        TableSinkContext worker = TableSinkContext.of(context);
         if (reporter == null
                 && isReplaceable
-                && !KeylessRows.isDelete(record)
-                && TableSinkContext.of(context).awaitCorrection(record)) {
-            context.timeout(config.retryBackoffMs());
-            Problem problem = Code.BAD_ROW.of(
-                    "{}; correct the row in its source, or the table{}",
-                    new RefusedRecord(record, reason).problem(),
-                    OR_TOLERATE);
-            throw new RetriableException(problem.toString(), problem.toException(cause));
+                && (worker.step() != null || (!KeylessRows.isDelete(record) && worker.awaitCorrection(record)))) {
+            throw awaitCorrection(new RefusedRecord(record, reason).problem(), cause);
         }
         setAside(record, reason, cause);
+        if (worker.step() != null) {
+            reportedInStep.add(record);
+            endBatch();
+        }
+    }
+
+    RetriableException awaitCorrection(Object refusal, Exception cause) {
+        context.timeout(config.retryBackoffMs());
+        Problem problem = Code.BAD_ROW.of("{}; correct the row in its source, or the table{}", refusal, OR_TOLERATE);
+        return new RetriableException(problem.toString(), problem.toException(cause));
+    }
+
+    boolean isSetAsideInStep(SinkRecord record) {
+        return reportedInStep.contains(record);
+    }
+
+    void endStep() {
+        reportedInStep = new OffsetSet();
     }
 
     /** Reports a record and waits for the result, so that the offset does not pass it before. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
-        if (!reported.contains(record)) {
+        if (!reported.contains(record) && !isSetAsideInStep(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
             reported.add(record);
         }

@@ -40,6 +40,21 @@ final class NetChanges {
         foreignKeys.forget();
     }
 
+    boolean isParent(TableName table) {
+        return foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table));
+    }
+
+    /** Counts the tables that foreign keys lead to from a table, and that table itself. */
+    int countWithAncestors(TableName table) {
+        List<TableName> found = new ArrayList<>();
+        addParentsFirst(table, new HashSet<>(), found);
+        return found.size();
+    }
+
+    List<ForeignKey> keysOf(TableName table) {
+        return foreignKeys.of(table);
+    }
+
     boolean hasDeferrableKeys() {
         return hasDeferrableKeys;
     }
@@ -69,7 +84,7 @@ final class NetChanges {
             List<SinkRow> kept = new ArrayList<>();
             SinkRow.lastOfEachKey(changes)
                     .forEach(row -> (row.action() == SinkRow.Action.DELETE ? deleted : kept).add(row));
-            if (foreignKeys.of(table).stream().anyMatch(key -> key.parent().equals(table))) {
+            if (isParent(table)) {
                 lateDeletes.addAll(0, deleted);
             } else {
                 net.addAll(deleted);

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -102,6 +103,12 @@ final class Partitions {
             };
         }
 
+        /** Notes the move as part of a transaction that stays open. */
+        void applied() {
+            from.forEach((partition, mark) -> marksBeforeStep.putIfAbsent(partition, Optional.ofNullable(mark)));
+            committed();
+        }
+
         void committed() {
             progress.moved(marks, beforeMark);
             if (keyLogs != null) {
@@ -118,6 +125,8 @@ final class Partitions {
     private final WaitingRows waiting;
     private final RowRules rules;
     private final boolean digestsRecords;
+
+    private final Map<TopicPartition, Optional<Mark>> marksBeforeStep = new HashMap<>();
 
     /** The topics that were created again with fewer partitions. */
     private final Set<String> shrunk = new HashSet<>();
@@ -223,6 +232,27 @@ final class Partitions {
         return waiting.isEmpty() ? progress.continueWith(records, offsets != null) : null;
     }
 
+    /** Returns whether none of these records' partitions has waiting rows or a stale mark, or is to be read again. */
+    boolean areRegular(List<SinkRecord> records) {
+        Set<TopicPartition> irregular = new HashSet<>(progress.partitions());
+        irregular.removeIf(partition ->
+                progress.isRegular(partition) && waiting.offsets(partition).isEmpty());
+        return irregular.isEmpty() || records.stream().map(Progress::partition).noneMatch(irregular::contains);
+    }
+
+    /** Keeps or undoes the moves that were {@linkplain Move#applied applied}. */
+    void endStep(boolean isCommitted) {
+        if (!isCommitted) {
+            marksBeforeStep.forEach((partition, mark) -> progress.setMark(partition, mark.orElse(null)));
+            Optional.ofNullable(keyLogs).ifPresent(KeyLogs::invalidate);
+        }
+        marksBeforeStep.clear();
+    }
+
+    Map<TopicPartition, Long> takeSeeks() {
+        return progress.takeSeeks(waiting.full());
+    }
+
     /** Prepares to move the marks past records that are done, and past some that wait from here on. */
     Move move(List<SinkRecord> done, List<SinkRecord> later) {
         return offsets == null ? new Move(List.of(), List.of(), null) : new Move(done, later, null);
@@ -283,7 +313,7 @@ final class Partitions {
             seeks.putAll(restarts.endBatch(this::reload));
             seeks.keySet().forEach(waiting::drop);
         }
-        seeks.putAll(progress.takeSeeks(waiting.full()));
+        seeks.putAll(takeSeeks());
         return seeks;
     }
 

@@ -306,6 +306,16 @@ final class Progress {
         return null;
     }
 
+    /** Returns whether a partition's records are simply written in their order. */
+    boolean isRegular(TopicPartition partition) {
+        return position(partition).reading == Reading.NORMAL
+                && position(partition).unread.isEmpty();
+    }
+
+    void setMark(TopicPartition partition, @Nullable Mark mark) {
+        position(partition).mark = mark;
+    }
+
     List<StaleMark> staleMarks() {
         return positions.values().stream()
                 .filter(position -> position.reading == Reading.STALE)

@@ -51,6 +51,7 @@ final class RowStatements {
     private final Map<TableName, Upsert> upserts = new HashMap<>();
 
     private volatile @Nullable Sent current;
+    private volatile boolean isNetted;
 
     RowStatements(Database database, int batchSize) {
         this.database = database;
@@ -66,7 +67,7 @@ final class RowStatements {
      * @param plain the tables that get no bulk statements
      */
     void execute(ValueStatements statements, List<SinkRow> changes, Set<TableName> plain) throws SQLException {
-        List<SinkRow> rows = declaredKeys.mergeUpdates(statements, changes);
+        List<SinkRow> rows = isNetted ? changes : declaredKeys.mergeUpdates(statements, changes);
         bulk.onTransaction();
         int start = 0;
         for (int end = 1; end <= rows.size(); end++) {
@@ -81,6 +82,11 @@ final class RowStatements {
         }
     }
 
+    /** Sets whether superseded rows are left out. A delete may then miss its row, and an insert find one, without any fault. */
+    void setNetted(boolean netted) {
+        isNetted = netted;
+    }
+
     private void send(ValueStatements statements, boolean inBulk, List<SinkRow> rows) throws SQLException {
         if (rows.isEmpty()) {
             return;
@@ -89,7 +95,7 @@ final class RowStatements {
         TableName table = first.target().table();
         if (first.deletesByValues()) {
             current = new Sent(table, false);
-            if (!deleteByValues(statements, rows) && warned.add(table)) {
+            if (!deleteByValues(statements, rows) && !isNetted && warned.add(table)) {
                 Code.INCOMPLETE_TARGET.warn(
                         "Table {} lacks a row that its source has deleted; if that row was changed here, delete it by hand.",
                         database.terms().of(table));

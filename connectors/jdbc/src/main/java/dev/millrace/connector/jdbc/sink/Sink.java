@@ -8,6 +8,7 @@ import dev.millrace.connector.jdbc.sink.table.TableNotes;
 import dev.millrace.connector.jdbc.sink.waiting.ForeignKeys;
 import dev.millrace.connector.jdbc.sink.waiting.WaitingRows;
 import dev.millrace.rows.contract.Contact;
+import dev.millrace.rows.contract.SinkStep;
 import dev.millrace.rows.contract.TableSinkContext;
 import dev.millrace.rows.contract.TableWriter;
 import dev.millrace.rows.contract.problem.Code;
@@ -75,10 +76,14 @@ public final class Sink implements TableWriter {
     private final Partitions partitions;
     private final SinkWriter writer;
     private final WriteBehind behind;
+    private final StepWriter steps;
     private final DescribedTables described;
 
     /** The topics whose first partition this task has. It looks after their tables. */
     private final Set<String> ownTopics = new HashSet<>();
+
+    /** Whether the last records were those of a step that is not committed. An empty batch then shows no recovery. */
+    private boolean isStepDue;
 
     private int failures;
     private long checkedMs;
@@ -105,6 +110,7 @@ public final class Sink implements TableWriter {
         this.partitions = new Partitions(config, stored, waiting, tables);
         this.writer = new SinkWriter(database, config, tables, partitions, waiting, badRecords);
         this.behind = new WriteBehind(writer, partitions, host, config.gatheredRowsMax());
+        this.steps = new StepWriter(writer.parts(), config, host);
         this.checkedMs = clockMs.getAsLong();
     }
 
@@ -157,6 +163,7 @@ public final class Sink implements TableWriter {
     public Map<TopicPartition, Long> prepare(Collection<TopicPartition> assigned) {
         TableSinkContext worker = TableSinkContext.of(context);
         Map<TopicPartition, Long> stored = new HashMap<>();
+        steps.rollBack();
         behind.release(assigned);
         writer.onOpened();
         endIdleTransactions();
@@ -182,6 +189,7 @@ public final class Sink implements TableWriter {
 
     @Override
     public void release(Collection<TopicPartition> revoked) {
+        steps.rollBack();
         behind.release(revoked);
         revoked.forEach(partitions::close);
         ownTopics.removeAll(topicsOfFirst(revoked));
@@ -200,7 +208,7 @@ public final class Sink implements TableWriter {
             return;
         }
         database.setLoading(batch.size() >= WriteBehind.LOAD_RECORDS);
-        long pauseMs = turns.takePauseMs(System.currentTimeMillis());
+        long pauseMs = steps.isOpen() ? 0 : turns.takePauseMs(System.currentTimeMillis());
         if (pauseMs > 0) {
             database.leaveFile(pauseMs);
         }
@@ -213,20 +221,33 @@ public final class Sink implements TableWriter {
         boolean checks = startMs - checkedMs >= CHECK_INTERVAL_MS;
         batch.replaceAll(KeylessRows::withoutKey);
         described.completion().onRecords(batch.size());
-        if (!checks && behind.offer(batch)) {
+        SinkStep step = TableSinkContext.of(context).step();
+        if (step == null) {
+            steps.rollBack();
+        }
+        isStepDue = step != null || (isStepDue && batch.isEmpty());
+        if (step == null && !checks && behind.offer(batch)) {
             waiting.noteActivity();
             context.timeout(LOAD_PAUSE_MS);
             return;
         }
         try {
             behind.finish(this::writeNow);
-            writeNow(batch);
+            if (step == null) {
+                writeNow(batch);
+            } else if (steps.write(step, batch)) {
+                isStepDue = false;
+                waiting.noteActivity();
+            } else {
+                partitions.takeSeeks().forEach(context::offset);
+                return;
+            }
             writer.retryWaiting();
             if (checks) {
                 check();
             }
             partitions.endBatch().forEach(context::offset);
-            failures = 0;
+            failures = isStepDue ? failures : 0;
         } catch (JdbiException e) {
             writer.forget();
             throw retry(e, clockMs.getAsLong() - startMs);
@@ -261,6 +282,7 @@ public final class Sink implements TableWriter {
 
     @Override
     public void close() {
+        steps.rollBack();
         behind.close();
         waiting.close();
         try (database) {

@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
@@ -49,10 +50,10 @@ import org.slf4j.LoggerFactory;
 final class SinkWriter {
 
     /** A record and its row. A record without a row has failed, defines a table or deletes nothing, and only moves the offset. */
-    private record Item(SinkRecord record, @Nullable SinkRow row) {}
+    record Item(SinkRecord record, @Nullable SinkRow row) {}
 
     /** The tables have changed since the rows were made. */
-    private static final class TablesChangedException extends RuntimeException {
+    static final class TablesChangedException extends RuntimeException {
         private TablesChangedException() {
             super("a table was changed", null, false, false);
         }
@@ -152,7 +153,7 @@ final class SinkWriter {
                 if (rekeyed.absorbs(record) || rows.deletesNothing(record)) {
                     return null;
                 }
-                made.add(make(record));
+                made.add(make(record, false));
             }
             return made;
         } catch (RowException | AlterationException | ConnectException | JdbiException e) {
@@ -173,7 +174,8 @@ final class SinkWriter {
                     Iterator<SinkRow> row = changes.iterator();
                     batches.forEach(batch -> batch.forEach(record -> keys.add(record, row.next())));
                 }),
-                net.of(changes));
+                net.of(changes),
+                database::startTransaction);
         return () -> {
             boolean committed = transaction.getAsBoolean();
             if (committed) {
@@ -181,6 +183,46 @@ final class SinkWriter {
             }
             return committed;
         };
+    }
+
+    /**
+     * Returns the items of a step's records, and prepares their tables.
+     *
+     * @param onBad takes each record that makes no row
+     */
+    List<Item> itemsOf(List<SinkRecord> records, BiConsumer<SinkRecord, RowException> onBad) {
+        List<Item> items = new ArrayList<>(records.size());
+        tablesChecked = false;
+        rows.expect(records);
+        for (SinkRecord record : records) {
+            try {
+                items.add(item(record, true));
+            } catch (RowException e) {
+                checkTables();
+                growFor(record);
+                if (!e.isOfValue() || !KeylessRows.isDelete(record)) {
+                    onBad.accept(record, e);
+                }
+                items.add(new Item(record, null));
+            } catch (ConnectException e) {
+                checkTables();
+                throw aboutTable(e, record);
+            } catch (JdbiException e) {
+                failedTopic = record.originalTopic();
+                throw e;
+            }
+        }
+        rows.expect(List.of());
+        return items;
+    }
+
+    private static ConnectException aboutTable(ConnectException e, SinkRecord record) {
+        return Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
+    }
+
+    /** Returns the parts with which steps are written. */
+    StepWriter.Parts parts() {
+        return new StepWriter.Parts(this, database, transactions, net, partitions, badRecords);
     }
 
     /** Writes the waiting rows that can be written by now, and sets those aside that can't wait on. */
@@ -230,7 +272,7 @@ final class SinkWriter {
         for (SinkRecord record : records) {
             try {
                 if (alteration == null || !isLater.test(record)) {
-                    items.add(item(record));
+                    items.add(item(record, false));
                 }
             } catch (AlterationException e) {
                 alteredFrom.put(Progress.partition(record), record.originalKafkaOffset());
@@ -250,7 +292,7 @@ final class SinkWriter {
                 if (!whole) {
                     writeHalving(items);
                 }
-                throw Problem.from(e).about(Term.table(record.originalTopic())).toException(e.getCause());
+                throw aboutTable(e, record);
             } catch (JdbiException e) {
                 failedTopic = record.originalTopic();
                 throw e;
@@ -302,17 +344,17 @@ final class SinkWriter {
         return false;
     }
 
-    private Item item(SinkRecord record) throws RowException {
+    private Item item(SinkRecord record, boolean isOfStep) throws RowException {
         if (TableDescription.isAllOf(record)) {
             rows.define(record);
             return new Item(record, null);
         }
-        return new Item(record, rekeyed.absorbs(record) || rows.deletesNothing(record) ? null : make(record));
+        return new Item(record, rekeyed.absorbs(record) || rows.deletesNothing(record) ? null : make(record, isOfStep));
     }
 
-    private SinkRow make(SinkRecord record) throws RowException {
+    private SinkRow make(SinkRecord record, boolean isOfStep) throws RowException {
         SinkRow row = rows.make(record);
-        if (tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
+        if (isOfStep || tables.isMirrored(record) || ResultKey.isKeyOf(record)) {
             net.addMirrored(row.target().table());
         }
         return row;
@@ -326,6 +368,10 @@ final class SinkWriter {
                 throw new TablesChangedException();
             }
         }
+    }
+
+    boolean haveTablesChanged() {
+        return tables.haveChanged();
     }
 
     private void growFor(SinkRecord record) {
@@ -405,7 +451,7 @@ final class SinkWriter {
         return refusal;
     }
 
-    private static HandleConsumer<SQLException> store(Partitions.Move move, List<Item> items) {
+    static HandleConsumer<SQLException> store(Partitions.Move move, List<Item> items) {
         return move.storeWith(keys -> {
             for (Item item : items) {
                 if (item.row() != null) {

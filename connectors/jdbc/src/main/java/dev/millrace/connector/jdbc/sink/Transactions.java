@@ -33,6 +33,11 @@ final class Transactions {
         }
     }
 
+    /** Starts work in a transaction of its own, or in an open one. */
+    interface Scope {
+        Database.Running start(HandleConsumer<SQLException> work);
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
     private static final int CONFLICTS_MAX = 5;
 
@@ -60,7 +65,7 @@ final class Transactions {
      */
     @Nullable
     Refusal write(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers) {
-        return run(offsets, rows, defers, true);
+        return run(offsets, rows, defers, database::startTransaction);
     }
 
     /** Finds the first refused row of a refused transaction by halving, and commits nothing. */
@@ -70,7 +75,7 @@ final class Transactions {
         int refused = rows.size() + 1;
         while (refused - taken > 1) {
             int count = Math.min(2 * taken + 1, (taken + refused) / 2);
-            Refusal refusal = run(handle -> {}, rows.subList(0, count), defers, false);
+            Refusal refusal = run(handle -> {}, rows.subList(0, count), defers, this::startTrial);
             if (refusal == null) {
                 taken = count;
             } else {
@@ -81,13 +86,26 @@ final class Transactions {
         return found;
     }
 
-    private @Nullable Refusal run(
-            HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers, boolean commits) {
+    /** Starts a transaction that is rolled back at its end. */
+    Database.Running startTrial(HandleConsumer<SQLException> work) {
+        return database.startTransaction(handle -> {
+            work.useHandle(handle);
+            handle.getConnection().rollback();
+        });
+    }
+
+    /** See {@link RowStatements#setNetted}. */
+    void setNetted(boolean isNetted) {
+        statements.setNetted(isNetted);
+    }
+
+    @Nullable
+    Refusal run(HandleConsumer<SQLException> offsets, List<SinkRow> rows, boolean defers, Scope scope) {
         String deferral = defers ? dialect.deferChecks() : null;
         Set<TableName> plain = new HashSet<>(plainTables);
         for (int attempt = 1; ; attempt++) {
             try {
-                start(offsets, rows, deferral, plain, commits).await();
+                start(offsets, rows, deferral, plain, scope).await();
                 plainTables = plain;
                 return null;
             } catch (JdbiException e) {
@@ -118,8 +136,8 @@ final class Transactions {
      * Starts a single attempt of {@link #write}. The supplier waits for it and tells whether it was committed; it throws only
      * for an outage, since {@link #write} handles all other failures when it meets them again.
      */
-    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows) {
-        Database.Running running = start(offsets, rows, null, plainTables, true);
+    BooleanSupplier start(HandleConsumer<SQLException> offsets, List<SinkRow> rows, Scope scope) {
+        Database.Running running = start(offsets, rows, null, plainTables, scope);
         return () -> {
             try {
                 running.await();
@@ -142,16 +160,13 @@ final class Transactions {
             List<SinkRow> rows,
             @Nullable String deferral,
             Set<TableName> plain,
-            boolean commits) {
-        return database.startTransaction(handle -> {
+            Scope scope) {
+        return scope.start(handle -> {
             offsets.useHandle(handle);
             if (deferral != null) {
                 handle.execute(deferral);
             }
             statements.execute(new ValueStatements(handle.getConnection(), dialect), rows, plain);
-            if (!commits) {
-                handle.getConnection().rollback();
-            }
         });
     }
 

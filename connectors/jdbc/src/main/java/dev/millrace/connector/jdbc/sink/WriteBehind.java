@@ -33,10 +33,10 @@ final class WriteBehind implements AutoCloseable {
     private static final long GATHER_MS_MAX = 500;
 
     /** Leaves room for the running transaction and the next one, and for a batch beyond the limit in each. */
-    private static final int TRANSACTIONS_PER_MEMORY = 3;
+    static final int TRANSACTIONS_PER_MEMORY = 3;
 
     /** The memory that all tasks of this worker hold. Beyond the limit, they gather nothing. */
-    private static final AtomicLong HELD_BYTES = new AtomicLong();
+    static final AtomicLong HELD_BYTES = new AtomicLong();
 
     private final SinkWriter writer;
     private final Partitions partitions;

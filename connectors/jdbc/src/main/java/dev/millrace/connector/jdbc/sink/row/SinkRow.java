@@ -50,7 +50,7 @@ public record SinkRow(
         DELETE
     }
 
-    private static final int RECORD_BYTES = 1024;
+    public static final int RECORD_BYTES = 1024;
     private static final int FIELD_BYTES = 128;
     private static final int CHARACTER_BYTES = 4;
 

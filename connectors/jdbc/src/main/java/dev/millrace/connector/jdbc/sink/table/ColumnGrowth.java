@@ -188,6 +188,7 @@ public final class ColumnGrowth {
                 if (!column.type().equals(MadeColumn.ANNOUNCED)) {
                     columns.add(column);
                 } else if (present != null) {
+                    statements.database().rollBack();
                     statements.database().run(handle -> engine.finishWidening(handle, name, present));
                     columns.add(column.with(present.type().name()));
                 }

@@ -1,0 +1,94 @@
+package dev.millrace.connect.whole;
+
+import dev.millrace.connect.mirror.Scratch;
+import dev.millrace.connect.mirror.SupersededRecords;
+import dev.millrace.rows.contract.OffsetSet;
+import dev.millrace.rows.contract.SinkStep;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt at a step: its passes, and the requests of the writer. Task's thread only. */
+public final class OpenStep implements SinkStep {
+    private final int restarts;
+    private final boolean hasPlainInput;
+    private final @Nullable SupersededRecords keys;
+    private @Nullable OffsetSet superseded;
+
+    /** The records of this pass; null in the first, which has all. */
+    private @Nullable OffsetSet due;
+
+    private OffsetSet putOff = new OffsetSet();
+    private Set<String> putOffTopics = new HashSet<>();
+
+    int batches;
+    boolean isLastBatch;
+    boolean wantsRestart;
+    boolean wantsSplit;
+
+    OpenStep(int restarts, boolean hasPlainInput, Scratch scratch) {
+        this.restarts = restarts;
+        this.hasPlainInput = hasPlainInput;
+        this.keys = restarts == 0 ? null : new SupersededRecords(scratch);
+    }
+
+    /** Notes a record that has passed the transformations, and returns whether it belongs to this pass. */
+    public boolean takes(ConsumerRecord<byte[], byte[]> consumed, SinkRecord record) {
+        if (keys != null && due == null) {
+            keys.add(consumed, record.topic());
+        }
+        return due == null || due.contains(record);
+    }
+
+    /** Begins the next pass, and returns its topics; none if the step is done. */
+    Set<String> nextPass() {
+        Set<String> topics = putOffTopics;
+        due = putOff;
+        putOff = new OffsetSet();
+        putOffTopics = new HashSet<>();
+        return topics;
+    }
+
+    @Override
+    public boolean isLastBatch() {
+        return isLastBatch;
+    }
+
+    @Override
+    public void putOff(SinkRecord record) {
+        putOff.add(record);
+        putOffTopics.add(record.originalTopic());
+    }
+
+    @Override
+    public void restart() {
+        wantsRestart = true;
+    }
+
+    @Override
+    public int restarts() {
+        return restarts;
+    }
+
+    @Override
+    public boolean isSuperseded(SinkRecord record) {
+        if (superseded == null) {
+            superseded = Objects.requireNonNull(keys, "a first attempt notes no keys")
+                    .find();
+        }
+        return superseded.contains(record);
+    }
+
+    @Override
+    public boolean hasPlainInput() {
+        return hasPlainInput;
+    }
+
+    @Override
+    public void split() {
+        wantsSplit = true;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.millrace.connect.task;
+
+import dev.millrace.rows.position.Position;
+import dev.millrace.rows.position.Positions;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/** The positions of a sink, which a test sets. All topics are plain at first. */
+final class FakePositions implements Positions {
+    Kind kind = Kind.PLAIN;
+    Map<TopicPartition, Long> ends = Map.of();
+    Map<TopicPartition, Long> loaded = Map.of();
+    Map<String, Set<String>> heldBack = Map.of();
+    boolean keepsOldPositions = true;
+
+    @Override
+    public void sync() {}
+
+    @Override
+    public long version() {
+        return Objects.hash(kind, ends.toString(), heldBack);
+    }
+
+    @Override
+    public void awaitChange(long version, long waitMs) {}
+
+    @Override
+    public Kind kindOf(String topic) {
+        return kind;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> loaded(Set<String> topics) {
+        return loaded;
+    }
+
+    @Override
+    public Position newest(Set<String> topics) {
+        return new Position(0, ends, Map.of());
+    }
+
+    @Override
+    public Map<String, Set<String>> heldBack(Set<String> topics) {
+        return heldBack;
+    }
+
+    @Override
+    public boolean holds(Position position) {
+        return keepsOldPositions || position.ends().equals(ends);
+    }
+
+    @Override
+    public boolean awaitsClaimOf(String connector) {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public Position nextStep(Set<String> topics, Position last) {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public void claim(Set<String> topics) {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public void lookUpEnds() {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public void announce(Position input, Map<TopicPartition, Long> written) {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public void post(String name, String text) {
+        throw new AssertionError("for jobs only");
+    }
+
+    @Override
+    public Map<String, Note> notes() {
+        throw new AssertionError("for jobs only");
+    }
+}

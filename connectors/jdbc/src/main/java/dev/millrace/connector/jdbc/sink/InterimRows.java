@@ -1,0 +1,113 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Catalog;
+import dev.millrace.connector.jdbc.dialect.Dialect;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Target;
+import dev.millrace.connector.jdbc.sql.ColumnType;
+import dev.millrace.connector.jdbc.sql.TableColumn;
+import dev.millrace.connector.jdbc.sql.TableName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the passing forms of a row that open a cycle of keys, as when two rows swap a unique value. The row itself follows in the same
+ * transaction. The database may refuse any of them.
+ */
+final class InterimRows {
+    private final Catalog catalog;
+    private final NetChanges keys;
+    private final Map<TableName, List<TableColumn>> uniqueColumns = new HashMap<>();
+    private long unusedValues;
+
+    InterimRows(Catalog catalog, NetChanges keys) {
+        this.catalog = catalog;
+        this.keys = keys;
+    }
+
+    /** Returns the change that leaves a row with null in its foreign keys, where they allow it. */
+    List<SinkRow> withoutParents(SinkRow row) {
+        Target target = row.target();
+        boolean deletes = row.action() == SinkRow.Action.DELETE;
+        List<TableColumn> nullable = target.definition().columns().values().stream()
+                .filter(column -> column.nullable() && isInForeignKey(target, column) && mayChange(row, column))
+                .toList();
+        if (nullable.isEmpty() || target.keys() == 0 || row.deletesByValues()) {
+            return List.of();
+        }
+        return List.of(deletes ? row.clearing(nullable) : row.withNulls(Dialect.names(nullable)));
+    }
+
+    /** Returns the changes that free the unique values of a stored row. It is deleted if that loses nothing. */
+    List<SinkRow> withoutUniqueValues(SinkRow row) {
+        Target target = row.target();
+        if (target.keys() == 0) {
+            return List.of();
+        }
+        Catalog.Table table = target.definition();
+        boolean hasAllColumns = table.columns().values().stream()
+                .allMatch(column -> column.computed() || target.columns().contains(column));
+        if (row.action() == SinkRow.Action.UPSERT && hasAllColumns && !keys.isParent(table.name())) {
+            return List.of(row.clearing(List.of()).as(SinkRow.Action.DELETE));
+        }
+        List<SinkRow> updates = new ArrayList<>();
+        for (TableColumn column : uniqueColumns.computeIfAbsent(table.name(), name -> uniqueColumnsOf(table))) {
+            Object value = column.nullable() && !column.primaryKey() ? null : unusedValue(column);
+            if (mayChange(row, column) && (value != null || column.nullable())) {
+                SinkRow update = row.clearing(List.of(column));
+                update.values()[target.keys()] = value;
+                updates.add(update);
+            }
+        }
+        return updates;
+    }
+
+    private List<TableColumn> uniqueColumnsOf(Catalog.Table table) {
+        Set<String> names = new TreeSet<>(table.primaryKey());
+        catalog.indexes(table.name()).values().forEach(names::addAll);
+        return table.columns(List.copyOf(names));
+    }
+
+    private boolean isInForeignKey(Target target, TableColumn column) {
+        return keys.keysOf(target.table()).stream()
+                .anyMatch(key ->
+                        key.child().equals(target.table()) && key.childColumns().contains(column.name()));
+    }
+
+    /** Returns whether the row itself will replace a column's value, and no other row would follow its change. */
+    private boolean mayChange(SinkRow row, TableColumn column) {
+        int index = row.target().indexOf(column.name());
+        TableName table = row.target().table();
+        boolean isReferredTo = keys.keysOf(table).stream()
+                .anyMatch(
+                        key -> key.parent().equals(table) && key.parentColumns().contains(column.name()));
+        return !column.computed()
+                && !column.identity()
+                && !isReferredTo
+                && (index < 0
+                        ? row.action() == SinkRow.Action.DELETE
+                        : index >= row.target().keys());
+    }
+
+    /** Returns a value that no row is likely to have; null for a type without one. */
+    private @Nullable Object unusedValue(TableColumn column) {
+        ColumnType type = column.type();
+        long number = ++unusedValues;
+        if (type.kind() == ColumnType.Kind.WHOLE_NUMBER) {
+            long high = (Long.MAX_VALUE >> Math.max(0, Long.SIZE - type.size())) - number;
+            return column.hasDefault() || column.primaryKey()
+                    ? -high
+                    : high; // A high one would move an auto-increment.
+        }
+        if (type.isText()) {
+            return "~" + Long.toString(number, Character.MAX_RADIX);
+        }
+        return type.name().equalsIgnoreCase("uuid") ? new UUID(0, number).toString() : null;
+    }
+}

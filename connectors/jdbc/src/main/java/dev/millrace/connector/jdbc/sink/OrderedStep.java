@@ -1,0 +1,277 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.dialect.FailureKind;
+import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
+import dev.millrace.connector.jdbc.sink.StepWriter.GivenUpException;
+import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
+import dev.millrace.connector.jdbc.sink.row.RowRules;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sql.TableName;
+import dev.millrace.rows.connect.Mirror;
+import dev.millrace.rows.contract.SinkStep;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a step in rounds, so that constraints hold on the way if they hold before and after it. The first round only prepares the tables.
+ * The others leave out superseded rows, and go through the ranks: deletes of rows without children, then upserts with parents first, and
+ * then the deletes of parents. A row that a key refuses gets its {@link InterimRows} and is tried again. Each round is a pass of the worker,
+ * until the remaining rows fit into the memory. Task's thread only.
+ */
+final class OrderedStep {
+    private static final int NO_RANK = Integer.MAX_VALUE;
+
+    /** A row may be refused twice before interim rows have made room for it. */
+    private static final int FUTILE_ROUNDS_MAX = 3;
+
+    /** The rows that a round leaves to the next one. */
+    private static final class Remainder {
+        long rows;
+        long refused;
+        int nextRank = NO_RANK;
+        final Set<TableName> parentsWithDeletes = new HashSet<>();
+    }
+
+    private record Change(Item item, SinkRow row, int rank) {}
+
+    private final SinkStep step;
+    private final StepWriter owner;
+    private final StepWriter.Parts parts;
+    private final InterimRows interim;
+
+    /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
+    private final boolean replacesByKey;
+
+    private final Map<TableName, Integer> depths = new HashMap<>();
+    private final Set<TableName> withDuplicates = new HashSet<>();
+    private Remainder before = new Remainder();
+    private Remainder left = new Remainder();
+    private int round;
+    private int rank = -1;
+    private int futileRounds;
+    private boolean fitsMemory = true;
+
+    /** Whether some changes are right only if no row is set aside, and whether one was. The next attempt leaves that row out. */
+    private boolean needsAllRows;
+
+    private boolean hasSetAside;
+    private boolean needsTrials;
+
+    OrderedStep(SinkStep step, StepWriter owner, StepWriter.Parts parts, RowRules rules) {
+        this.step = step;
+        this.owner = owner;
+        this.parts = parts;
+        this.interim = new InterimRows(parts.database().catalog(), parts.net());
+        this.replacesByKey = rules.primaryKey().usesRecordKey() && rules.action() == SinkRow.Action.UPSERT;
+        parts.net().forget();
+    }
+
+    List<Item> itemsOf(List<SinkRecord> batch) {
+        if (round > 0) {
+            return parts.writer().itemsOf(batch, (record, error) -> {
+                if (!isLeftOut(record)) {
+                    parts.badRecords().refuse(record, error, error);
+                    owner.keepAlive();
+                }
+            });
+        }
+        List<SinkRecord> fresh = owner.fresh(batch);
+        while (true) {
+            try {
+                return parts.writer().itemsOf(fresh, (record, error) -> {});
+            } catch (SinkWriter.TablesChangedException e) {
+                parts.writer().forget();
+            }
+        }
+    }
+
+    /** A delete by values stays: a later row with its id may be another row of the table. */
+    private boolean isLeftOut(SinkRecord record) {
+        return parts.badRecords().isSetAsideInStep(record)
+                || (replacesByKey
+                        && step.isSuperseded(record)
+                        && record.headers().lastWithName(Mirror.ROW) == null);
+    }
+
+    /** Takes a chunk, and returns whether the step is ready for its commit. */
+    boolean write(List<Item> chunk) {
+        fitsMemory &= step.isLastBatch();
+        List<Item> remaining = writeRound(chunk);
+        if (fitsMemory) {
+            while (nextRound()) {
+                remaining = writeRound(
+                        round > 1
+                                ? remaining
+                                : itemsOf(remaining.stream().map(Item::record).toList()));
+            }
+        } else {
+            remaining.forEach(item -> step.putOff(item.record()));
+            fitsMemory = step.isLastBatch();
+            if (!step.isLastBatch() || nextRound()) {
+                return false;
+            }
+        }
+        if (hasSetAside && needsAllRows) {
+            throw new GivenUpException("rows were set aside", false);
+        }
+        return true;
+    }
+
+    /** Returns false if no row is left. */
+    private boolean nextRound() {
+        futileRounds = left.refused > 0 && left.rows >= before.rows ? futileRounds + 1 : 0;
+        if (left.nextRank != NO_RANK && (left.refused == 0 || futileRounds >= FUTILE_ROUNDS_MAX)) {
+            rank = left.nextRank;
+            futileRounds = 0;
+        }
+        round++;
+        before = left;
+        left = new Remainder();
+        return before.rows > 0;
+    }
+
+    /** Writes the rows up to the present rank, and returns the items that remain. */
+    private List<Item> writeRound(List<Item> items) {
+        List<Change> changes = changesOf(items);
+        if (round == 1) {
+            Partitions.Move move = owner.move(items);
+            owner.transaction().start(SinkWriter.store(move, items), false).await();
+            move.applied();
+        }
+        List<Change> later = new ArrayList<>(
+                changes.stream().filter(change -> change.rank > rank).toList());
+        for (Change change : later) {
+            left.nextRank = Math.min(left.nextRank, change.rank);
+            if (isKeyedDelete(change.row)
+                    && withDuplicates.contains(change.row.target().table())) {
+                writeInterim(interim.withoutUniqueValues(change.row));
+            }
+        }
+        writeHalving(changes.subList(0, changes.size() - later.size()), later);
+        later.stream()
+                .filter(change -> change.rank > 0 && isKeyedDelete(change.row))
+                .forEach(change ->
+                        left.parentsWithDeletes.add(change.row.target().table()));
+        List<Item> remaining =
+                round == 0 ? items : later.stream().map(Change::item).toList();
+        left.rows += remaining.size();
+        return remaining;
+    }
+
+    /** Returns the rows that count, by rank and table. Records with different keys may be of one row, whose last upsert decides. */
+    private List<Change> changesOf(List<Item> items) {
+        Deque<Change> changes = new ArrayDeque<>();
+        Set<List<@Nullable Object>> upserted = new HashSet<>();
+        for (int i = items.size() - 1; i >= 0; i--) {
+            Item item = items.get(i);
+            SinkRow row = item.row();
+            if (row == null || (round == 1 && isLeftOut(item.record()))) {
+                continue;
+            }
+            if (round == 1 && replacesByKey) {
+                List<@Nullable Object> key =
+                        Arrays.<@Nullable Object>asList(row.target().table(), row.key());
+                if (row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key)) {
+                    needsAllRows = true;
+                    continue;
+                }
+            }
+            changes.addFirst(new Change(item, row, rankOf(row)));
+        }
+        return changes.stream()
+                .sorted(Comparator.comparingInt(Change::rank)
+                        .thenComparing(change -> change.row.target().table().table()))
+                .toList();
+    }
+
+    private int rankOf(SinkRow row) {
+        TableName table = row.target().table();
+        int depth = depths.computeIfAbsent(table, parts.net()::countWithAncestors);
+        if (!isKeyedDelete(row)) {
+            return depth;
+        }
+        return parts.net().isParent(table) ? NO_RANK - depth : 0;
+    }
+
+    private boolean isKeyedDelete(SinkRow row) {
+        return replacesByKey && row.action() == SinkRow.Action.DELETE && !row.deletesByValues();
+    }
+
+    private void writeHalving(List<Change> changes, List<Change> later) {
+        Refusal refusal = changes.isEmpty()
+                ? null
+                : attempt(changes.stream().map(Change::row).toList());
+        if (refusal == null) {
+            // These are written again, since the later delete of 'a' may take the new row 'A'.
+            changes.stream()
+                    .filter(change -> change.row.action() == SinkRow.Action.UPSERT
+                            && before.parentsWithDeletes.contains(
+                                    change.row.target().table()))
+                    .forEach(later::add);
+        } else if (changes.size() > 1) {
+            parts.database().contact().onLongWork(this);
+            writeHalving(changes.subList(0, changes.size() / 2), later);
+            writeHalving(changes.subList(changes.size() / 2, changes.size()), later);
+        } else if (mayPassLater(changes.get(0).row, refusal)) {
+            left.refused++;
+            later.addAll(changes);
+        } else {
+            parts.writer().checkTables();
+            parts.writer().refuse(changes.get(0).item.record(), changes.get(0).row, refusal);
+            hasSetAside = true;
+        }
+    }
+
+    /** Without savepoints, a refusal ends the transaction. Trials then find the refused rows for the next attempt. */
+    private @Nullable Refusal attempt(List<SinkRow> rows) {
+        LongTransaction transaction = owner.transaction();
+        Transactions.Scope scope =
+                needsTrials ? parts.transactions()::startTrial : work -> transaction.start(work, true);
+        Refusal refusal = parts.transactions().run(handle -> {}, rows, false, scope);
+        needsTrials = !transaction.isOpen();
+        return refusal;
+    }
+
+    /** Returns whether other rows may remove the cause of a refusal, and makes room for those. */
+    private boolean mayPassLater(SinkRow row, Refusal refusal) {
+        if (!refusal.byForeignKey() && refusal.kind() != FailureKind.DUPLICATE_KEY) {
+            return false;
+        }
+        boolean isFinal = futileRounds >= FUTILE_ROUNDS_MAX;
+        if (!replacesByKey || needsTrials || (isFinal && refusal.byForeignKey() && !awaitsParents())) {
+            throw new GivenUpException("a key refuses a row", true);
+        }
+        if (isFinal) {
+            return false;
+        }
+        if (refusal.byForeignKey()) {
+            writeInterim(interim.withoutParents(row));
+        } else {
+            withDuplicates.add(row.target().table());
+            writeInterim(interim.withoutUniqueValues(row));
+        }
+        return true;
+    }
+
+    /** Returns whether the whole step waits for a missing parent. If not, its rows wait one by one, while other topics go on. */
+    boolean awaitsParents() {
+        return parts.badRecords().failTheTask() && !step.hasPlainInput();
+    }
+
+    private void writeInterim(List<SinkRow> rows) {
+        for (SinkRow row : rows) {
+            needsAllRows |= attempt(List.of(row)) == null;
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package dev.millrace.connector.jdbc.sink;
+
+import dev.millrace.connector.jdbc.database.Database;
+import dev.millrace.connector.jdbc.database.LongTransaction;
+import dev.millrace.connector.jdbc.sink.SinkWriter.Item;
+import dev.millrace.connector.jdbc.sink.row.AlterationException;
+import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.rows.contract.SinkStep;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.jdbi.v3.core.HandleConsumer;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes each step in one transaction with its offsets. The first attempt sends chunks of rows as they come, and gathers the next chunk
+ * while the database works. If anything is refused, or a table has to change, the step is rolled back and left to an {@link OrderedStep}.
+ * Task's thread only.
+ */
+final class StepWriter {
+    record Parts(
+            SinkWriter writer,
+            Database database,
+            Transactions transactions,
+            NetChanges net,
+            Partitions partitions,
+            BadRecords badRecords) {}
+
+    /** Ends an attempt. */
+    static final class GivenUpException extends RuntimeException {
+        private final boolean splits;
+
+        /** @param splits whether the step can only be written in several transactions */
+        GivenUpException(String reason, boolean splits) {
+            super(reason, null, false, false);
+            this.splits = splits;
+        }
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(StepWriter.class);
+
+    /** Each restart follows a change of a table or of the rows that are set aside. This limit ends those that lead nowhere. */
+    private static final int RESTARTS_MAX = 20;
+
+    private final Parts parts;
+    private final JdbcSinkConfig config;
+    private final Sink.Host host;
+    private final int rowsMax;
+
+    private @Nullable SinkStep step;
+    private @Nullable OrderedStep ordered;
+    private @Nullable LongTransaction transaction;
+    private long pingMs;
+    private List<Item> chunk = new ArrayList<>();
+    private long chunkBytes;
+
+    /** Waits for the chunk that the database works on. */
+    private Runnable running = () -> {};
+
+    StepWriter(Parts parts, JdbcSinkConfig config, Sink.Host host) {
+        this.parts = parts;
+        this.config = config;
+        this.host = host;
+        this.rowsMax = config.gatheredRowsMax();
+    }
+
+    boolean isOpen() {
+        return step != null;
+    }
+
+    /** Takes a batch, and returns whether its step is committed. After an exception, the step is rolled back. */
+    boolean write(SinkStep given, List<SinkRecord> batch) {
+        if (!given.equals(step)) {
+            rollBack();
+            step = given;
+            ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, parts, config.rowRules());
+            parts.transactions.setNetted(ordered != null);
+        }
+        try {
+            return take(given, batch);
+        } catch (RuntimeException e) {
+            rollBack();
+            recover(given, e);
+            return false;
+        }
+    }
+
+    private void recover(SinkStep failed, RuntimeException cause) {
+        boolean splits = cause instanceof AlterationException || (cause instanceof GivenUpException e && e.splits);
+        if (cause instanceof SinkOffsets.MovedException) {
+            parts.partitions.reload();
+        } else if (cause instanceof SinkWriter.TablesChangedException
+                || (cause instanceof JdbiException e
+                        && !parts.database.isTransient(e)
+                        && parts.writer.haveTablesChanged())) {
+            parts.writer.forget();
+        } else if (!(splits || cause instanceof GivenUpException || cause instanceof LongTransaction.EndedException)) {
+            throw cause;
+        }
+        if (splits || failed.restarts() == RESTARTS_MAX) {
+            LOG.info("a step is written in parts: reason={}", cause.getMessage());
+            failed.split();
+        } else {
+            LOG.debug("a step starts over: reason={}", cause.getMessage());
+            failed.restart();
+        }
+    }
+
+    private boolean take(SinkStep current, List<SinkRecord> batch) {
+        List<Item> items = ordered != null
+                ? ordered.itemsOf(batch)
+                : parts.writer.itemsOf(fresh(batch), (record, error) -> {
+                    throw new GivenUpException("a record makes no row", false);
+                });
+        long bytes = 0;
+        for (Item item : items) {
+            bytes += item.row() == null ? SinkRow.RECORD_BYTES : item.row().heapBytes();
+        }
+        chunk.addAll(items);
+        chunkBytes += bytes;
+        boolean isFull = WriteBehind.HELD_BYTES.addAndGet(bytes) >= host.heldBytesMax()
+                || (ordered == null
+                        && (chunk.size() >= rowsMax
+                                || chunkBytes >= host.heldBytesMax() / WriteBehind.TRANSACTIONS_PER_MEMORY));
+        boolean isLast = current.isLastBatch();
+        if ((isFull || isLast) && (ordered == null ? send(takeChunk(), isLast) : ordered.write(takeChunk()))) {
+            commit();
+            return true;
+        }
+        keepAlive();
+        return false;
+    }
+
+    /** Returns the records that the database lacks. They may show that a mark is stale. */
+    List<SinkRecord> fresh(List<SinkRecord> batch) {
+        List<SinkRecord> fresh = parts.partitions.areRegular(batch) ? parts.partitions.fresh(batch, Set.of()) : null;
+        if (fresh == null || (fresh.size() < batch.size() && !parts.partitions.areRegular(batch))) {
+            throw new GivenUpException("earlier rows wait, or a topic is new", true);
+        }
+        return fresh;
+    }
+
+    private List<Item> takeChunk() {
+        List<Item> taken = chunk;
+        chunk = new ArrayList<>();
+        WriteBehind.HELD_BYTES.addAndGet(-chunkBytes);
+        chunkBytes = 0;
+        return taken;
+    }
+
+    /** Sends a chunk of the first attempt, and returns whether it was the last. */
+    private boolean send(List<Item> items, boolean isLast) {
+        List<SinkRow> rows = parts.net.of(
+                items.stream().map(Item::row).filter(Objects::nonNull).toList());
+        if (!isLast && rows.stream().anyMatch(this::mayDeleteTooEarly)) {
+            throw new GivenUpException("a delete must wait for later rows", false);
+        }
+        running.run();
+        Partitions.Move move = move(items);
+        HandleConsumer<SQLException> offsets = SinkWriter.store(move, items);
+        BooleanSupplier isTaken = isLast && transaction == null
+                ? () -> items.isEmpty()
+                        || parts.transactions.write(offsets, rows, parts.net.hasDeferrableKeys()) == null
+                : parts.transactions.start(offsets, rows, work -> transaction().start(work, false));
+        running = () -> {
+            if (!isTaken.getAsBoolean()) {
+                throw new GivenUpException("a row is refused", false);
+            }
+            move.applied();
+        };
+        return isLast;
+    }
+
+    /** Such a delete could cascade to children that get another parent, or be the first half of an update. */
+    private boolean mayDeleteTooEarly(SinkRow row) {
+        return row.action() == SinkRow.Action.DELETE
+                && (row.target().hasDeclaredKey()
+                        || parts.net.isParent(row.target().table()));
+    }
+
+    Partitions.Move move(List<Item> items) {
+        return parts.partitions.move(items.stream().map(Item::record).toList(), List.of());
+    }
+
+    /** Returns the step's transaction, which begins at the first call. */
+    LongTransaction transaction() {
+        if (transaction == null) {
+            transaction = parts.database.begin();
+            pingMs = host.clockMs().getAsLong();
+            String deferral = config.dialect().deferChecks();
+            if (deferral != null) {
+                transaction.start(handle -> handle.execute(deferral), false).await();
+            }
+        }
+        return transaction;
+    }
+
+    /** Keeps the database from taking the transaction for that of a lost worker. */
+    void keepAlive() {
+        long nowMs = host.clockMs().getAsLong();
+        if (transaction != null && config.idleTimeoutMs() > 0 && nowMs - pingMs >= config.idleTimeoutMs() / 4) {
+            pingMs = nowMs;
+            running.run();
+            running = transaction.start(handle -> handle.execute("SELECT 1"), false)::await;
+        }
+    }
+
+    private void commit() {
+        running.run();
+        try {
+            if (transaction != null) {
+                transaction.commit();
+            }
+        } catch (JdbiException e) {
+            if (!parts.database.kindOf(e).isOfRecord()) {
+                throw e;
+            }
+            if (ordered != null && ordered.awaitsParents()) {
+                throw parts.badRecords.awaitCorrection(parts.database.explain(e), parts.database.shown(e));
+            }
+            throw new GivenUpException("a deferred check has failed", ordered != null);
+        }
+        parts.badRecords.endStep();
+        end(true);
+    }
+
+    /** Undoes the open step, if there is one. */
+    void rollBack() {
+        if (step != null) {
+            parts.database.rollBack();
+            end(false);
+        }
+    }
+
+    private void end(boolean isCommitted) {
+        parts.partitions.endStep(isCommitted);
+        parts.transactions.setNetted(false);
+        takeChunk();
+        step = null;
+        ordered = null;
+        transaction = null;
+        running = () -> {};
+    }
+}

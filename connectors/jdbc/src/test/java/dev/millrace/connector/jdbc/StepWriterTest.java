@@ -1,0 +1,263 @@
+package dev.millrace.connector.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.millrace.connector.jdbc.sink.Sink;
+import dev.millrace.rows.connect.verify.FormerRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.errors.RetriableException;
+import org.apache.kafka.connect.sink.SinkRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How each kind of target takes steps. With a memory of one byte, each batch is a chunk, and each round a pass. */
+class StepWriterTest {
+    @Nested
+    class H2 extends Steps {
+        H2() {
+            super(TestDatabase.H2);
+        }
+    }
+
+    @Nested
+    class Sqlite extends Steps {
+        Sqlite() {
+            super(TestDatabase.SQLITE);
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    class Postgres extends Steps {
+        Postgres() {
+            super(TestDatabase.POSTGRESQL);
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    class MariaDb extends Steps {
+        MariaDb() {
+            super(TestDatabase.MARIADB);
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    class DuckDb extends Steps {
+        DuckDb() {
+            super(TestDatabase.DUCKDB);
+        }
+    }
+
+    abstract static class Steps {
+        private final TestDatabase kind;
+        private final TestSink sink;
+        private final List<SinkRecord> due = new ArrayList<>();
+        private Worker worker = Worker.strict();
+        private JdbcSinkTask task;
+        private long offset;
+        private long nowMs;
+
+        Steps(TestDatabase kind) {
+            this.kind = kind;
+            this.sink = new TestSink(kind.newDatabase() + (kind == TestDatabase.SQLITE ? "?foreign_keys=true" : ""));
+        }
+
+        private void start(long memory, String script) {
+            Copy.execute(sink.database, script);
+            task = new JdbcSinkTask(new Sink.Host(() -> nowMs, memory));
+            task.initialize(worker);
+            task.start(sink.settings(
+                    "pk.mode",
+                    "record_key",
+                    "pk.fields",
+                    "id",
+                    "insert.mode",
+                    "upsert",
+                    "delete.enabled",
+                    "true",
+                    FormerRows.SETTING,
+                    "true"));
+            task.open(Stream.of("t", "u", "w")
+                    .map(topic -> new TopicPartition(topic, 0))
+                    .toList());
+        }
+
+        @AfterEach
+        void stop() {
+            Optional.ofNullable(task).ifPresent(JdbcSinkTask::stop);
+            sink.close();
+        }
+
+        /** Adds changes such as t1=5 for the row 1 of table t, or t1 for its delete. */
+        private void add(String changes) {
+            for (String change : changes.split(" ")) {
+                int id = change.charAt(1) - '0';
+                String text = change.substring(Math.min(3, change.length()));
+                Struct row = text.isEmpty()
+                        ? null
+                        : Feed.struct("id", id, "v", text.matches("-?\\d+") ? (Object) Integer.valueOf(text) : text);
+                due.add(new SinkRecord(
+                        change.substring(0, 1),
+                        0,
+                        Schema.INT32_SCHEMA,
+                        id,
+                        row == null ? null : row.schema(),
+                        row,
+                        offset++));
+            }
+        }
+
+        /** Writes a step, of which table t must show nothing before its end. */
+        private void step(String changes) {
+            add(changes);
+            List<String> before = rows("t");
+            boolean isWhole = new TestStep(due, 0).deliver(worker, task, () -> {
+                nowMs += 3_000;
+                assertThat(rows("t")).isEqualTo(before);
+            });
+            assertThat(isWhole).isTrue();
+            due.clear();
+        }
+
+        private List<String> rows(String table) {
+            return sink.texts("select * from " + table + " order by id");
+        }
+
+        private void assumeSavepoints() {
+            assumeTrue(kind != TestDatabase.DUCKDB, "DuckDB has no savepoints");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_step_is_one_transaction_also_if_it_creates_tables(long memory) {
+            start(memory, "create table t (id int primary key, v int)");
+            step("t1=1 t2=1 t3=1 t1=2 t2");
+            step("t4=1 t3=2 u1=1 t5=1 w1=1");
+
+            assertThat(rows("t")).containsExactly("1 2", "3 2", "4 1", "5 1");
+            assertThat(List.of(rows("u"), rows("w"))).containsOnly(List.of("1 1"));
+        }
+
+        @Test
+        void a_step_that_the_worker_gives_up_is_rolled_back_with_its_offsets() {
+            start(1, "create table t (id int primary key, v int)");
+            add("t1=1 t2=1 t3=1");
+            worker.step = new TestStep(due, 0);
+            due.forEach(record -> task.put(List.of(record)));
+            worker.step = null;
+            task.put(List.of());
+            assertThat(rows("t")).isEmpty();
+
+            step("t4=1");
+
+            assertThat(rows("t")).hasSize(4);
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_refused_row_holds_its_step_until_a_later_record_replaces_it(long memory) {
+            start(memory, "create table t (id int primary key, v int check (v > 0))");
+            for (String changes : List.of("t1=1 t2=1 t3=-1 t4=text", "t4=4")) {
+                assertThatThrownBy(() -> step(changes))
+                        .isInstanceOf(RetriableException.class)
+                        .hasMessageContaining("correct the row");
+                assertThat(rows("t")).isEmpty();
+            }
+
+            step("t3");
+
+            assertThat(rows("t")).containsExactly("1 1", "2 1", "4 4");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_row_that_is_refused_at_the_end_is_set_aside_once(long memory) {
+            worker = Worker.tolerant();
+            start(memory, "create table t (id int primary key, v int check (v > 0))");
+
+            step("t1=-1 t2=-1 t3=text t1=1 t4=1");
+
+            assertThat(rows("t")).containsExactly("1 1", "4 1");
+            assertThat(worker.setAside).extracting(SinkRecord::key).containsExactlyInAnyOrder(2, 3);
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void rows_swap_unique_values_and_keep_their_children_and_own_columns(long memory) {
+            assumeSavepoints();
+            start(memory, """
+                    create table t (id int primary key, v int not null unique, note int);
+                    create table u (id int primary key, v int not null unique, foreign key (v) references t (id) on delete cascade);
+                    create table w (id int primary key, v varchar(9) not null unique, note int);
+                    insert into t values (1, 1, 7), (2, 2, 8), (3, 3, 9);
+                    insert into u values (1, 1), (2, 2), (3, 3);
+                    insert into w values (1, 'a', 7), (2, 'b', 8);
+                    """);
+
+            step("t1=2 t2=3 t3=1 u1=2 u2=1 w1=b w2=a");
+
+            assertThat(rows("t")).containsExactly("1 2 7", "2 3 8", "3 1 9");
+            assertThat(rows("u")).containsExactly("1 2", "2 1", "3 3");
+            assertThat(rows("w")).containsExactly("1 b 7", "2 a 8");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_true_duplicate_leaves_its_row_as_it_was(long memory) {
+            assumeSavepoints();
+            worker = Worker.tolerant();
+            start(memory, "create table t (id int primary key, v int unique)");
+            step("t1=1 t2=2");
+
+            step("t1=2 t3=3 t4=4");
+
+            assertThat(rows("t")).containsExactly("1 1", "2 2", "3 3", "4 4");
+            assertThat(worker.setAside).hasSize(1);
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void a_parent_is_replaced_by_one_with_its_unique_value_and_its_children_stay(long memory) {
+            assumeSavepoints();
+            start(memory, """
+                    create table t (id int primary key, v int not null unique);
+                    create table u (id int primary key, v int not null, note int, foreign key (v) references t (id) on delete cascade);
+                    insert into t values (1, 5);
+                    insert into u values (1, 1, 7);
+                    """);
+
+            step("t1 t2=5 u1=2");
+
+            assertThat(rows("t")).containsExactly("2 5");
+            assertThat(rows("u")).containsExactly("1 2 7");
+        }
+
+        @ParameterizedTest
+        @ValueSource(longs = {1, Long.MAX_VALUE})
+        void rows_that_refer_to_each_other_come_and_go_and_an_orphan_waits(long memory) {
+            assumeSavepoints();
+            start(memory, "create table t (id int primary key, v int, foreign key (v) references t (id))");
+            assertThatThrownBy(() -> step("t1=2 t2=3")).isInstanceOf(RetriableException.class);
+            step("t3=1");
+            assertThat(rows("t")).containsExactly("1 2", "2 3", "3 1");
+
+            step("t1 t2 t3");
+
+            assertThat(rows("t")).isEmpty();
+        }
+    }
+}
