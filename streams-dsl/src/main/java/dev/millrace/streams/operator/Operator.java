@@ -79,6 +79,19 @@ public abstract class Operator {
         return true;
     }
 
+    /** Stores the results that the operator holds beyond the commit. All operators are flushed by then. */
+    public void beforeCommit() {}
+
+    /** Returns whether the operator has work left for a flush {@linkplain Stepping at a position}. */
+    public boolean awaitsPosition() {
+        return false;
+    }
+
+    /** Returns whether the operator would rather skip the present position, since a later one may correct a failing row. */
+    public boolean awaitsCorrection() {
+        return false;
+    }
+
     /** Deletes expired state. Called when all operators of the task are flushed, and with at-least-once committed, so it must not forward a record. */
     public void expire() {}
 

@@ -51,6 +51,8 @@ public interface OperatorContext {
 
     long wallClockMs();
 
+    Stepping stepping();
+
     /** Returns the origin of the record that is being processed. */
     Origin origin();
 

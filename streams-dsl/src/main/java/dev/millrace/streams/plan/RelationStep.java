@@ -244,6 +244,7 @@ public sealed interface RelationStep extends Step {
      * @param replaces the header of a record whose key has had another row
      * @param commitHeader null unless the keys are row ids. A tombstone's value is then a {@link Removed}, and a header of this name
      *     numbers the commit, so that a sink can pair the old row of an update with the new one
+     * @param keeper a {@link Stateful} node of the same task, whose store keeps the changes until a step ends; null to send them at each commit
      */
     record Result(
             int[] key,
@@ -251,11 +252,12 @@ public sealed interface RelationStep extends Step {
             boolean retracts,
             @Nullable String commitHeader,
             @Nullable Header replaces,
-            @Nullable EmptyResult empty)
+            @Nullable EmptyResult empty,
+            @Nullable PlanNode keeper)
             implements RelationStep {
 
         public Result(int[] key, int width, boolean retracts) {
-            this(key, width, retracts, null, null, null);
+            this(key, width, retracts, null, null, null, null);
         }
 
         @Override

@@ -91,7 +91,7 @@ final class Bypass {
         if (state == State.DRAINING
                 && readers.stream()
                         .allMatch(reader -> isFetched.test(reader.partition)
-                                && reader.task.buffered(reader.partition) == 0
+                                && reader.task.unprocessed(reader.partition) == 0
                                 && !reader.task.graph().isBackfilling())) {
             state = State.OPEN;
         }

@@ -29,6 +29,12 @@ final class InputQueue {
     private int next;
     private int waiting;
 
+    /** The records from the limit on. They don't count as waiting. */
+    private final ArrayDeque<List<ConsumerRecord<byte[], byte[]>>> heldBatches = new ArrayDeque<>();
+
+    private int held;
+    private long limit = StreamTask.NO_LIMIT;
+
     /** The next record, if {@link #headTimestampMs} is not {@link #NO_TIMESTAMP}. */
     private @Nullable ConsumerRecord<byte[], byte[]> head;
 
@@ -62,6 +68,41 @@ final class InputQueue {
     }
 
     void add(List<ConsumerRecord<byte[], byte[]>> polled) {
+        if (!isLimited()) {
+            admit(polled);
+        } else if (!polled.isEmpty()) {
+            heldBatches.add(polled);
+            held += polled.size();
+            limit(limit);
+        }
+    }
+
+    /** Implements {@link StreamTask#limit}. */
+    void limit(long offset) {
+        limit = offset;
+        while (held > 0 && heldBatches.element().get(0).offset() < limit) {
+            List<ConsumerRecord<byte[], byte[]>> first = heldBatches.remove();
+            int count = first.size();
+            while (first.get(count - 1).offset() >= limit) {
+                count--;
+            }
+            if (count < first.size()) {
+                heldBatches.addFirst(List.copyOf(first.subList(count, first.size())));
+            }
+            held -= count;
+            admit(first.subList(0, count));
+        }
+    }
+
+    boolean isLimited() {
+        return limit != StreamTask.NO_LIMIT;
+    }
+
+    int unprocessed() {
+        return size() + held;
+    }
+
+    private void admit(List<ConsumerRecord<byte[], byte[]>> polled) {
         if (!polled.isEmpty()) {
             batches.add(polled);
             waiting += polled.size();
@@ -104,7 +145,7 @@ final class InputQueue {
         if (next < batch.size()) {
             return batch.get(next).offset();
         }
-        List<ConsumerRecord<byte[], byte[]>> first = batches.peek();
+        List<ConsumerRecord<byte[], byte[]>> first = batches.isEmpty() ? heldBatches.peek() : batches.peek();
         return first == null ? -1 : first.get(0).offset();
     }
 

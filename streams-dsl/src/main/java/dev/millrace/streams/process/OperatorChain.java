@@ -3,7 +3,9 @@ package dev.millrace.streams.process;
 import dev.millrace.streams.operator.Backfill;
 import dev.millrace.streams.operator.Caller;
 import dev.millrace.streams.operator.Operator;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.window.WindowQueries;
+import dev.millrace.streams.plan.ForeignKeyStep;
 import dev.millrace.streams.plan.InputPlan;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.plan.InternalTopics;
@@ -261,6 +263,31 @@ public final class OperatorChain implements TaskGraph {
     }
 
     @Override
+    public void beforeCommit() {
+        operators.values().forEach(Operator::beforeCommit);
+    }
+
+    @Override
+    public void setStepping(Stepping stepping) {
+        context.stepping = stepping;
+    }
+
+    @Override
+    public boolean awaitsPosition() {
+        return operators.values().stream().anyMatch(Operator::awaitsPosition);
+    }
+
+    @Override
+    public boolean awaitsCorrection() {
+        return operators.values().stream().anyMatch(Operator::awaitsCorrection);
+    }
+
+    @Override
+    public boolean hasDeferredWork() {
+        return isBackfilling() || numbers.hasPositive(ForeignKeyStep.Respond.DEFERRED_TAG);
+    }
+
+    @Override
     public boolean commitRequested() {
         return context.commitRequested || watermarks.isBehind() || isBackfilling();
     }
@@ -272,7 +299,7 @@ public final class OperatorChain implements TaskGraph {
 
     @Override
     public String offsetMetadata(long partitionTimeMs) {
-        return numbers.metadata(partitionTimeMs);
+        return numbers.metadata(partitionTimeMs, awaitsPosition());
     }
 
     @Override

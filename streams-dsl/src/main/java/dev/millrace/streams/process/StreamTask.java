@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamTask {
 
+    public static final long NO_LIMIT = Long.MAX_VALUE;
+
     private final TaskId id;
     private final TaskGraph graph;
     private final Counters counters;
@@ -124,9 +126,21 @@ public final class StreamTask {
 
     /** Returns whether neither the task nor the broker has a record left for it. */
     private boolean isCaughtUp(InputLag lag) {
-        return byPartition.values().stream().allMatch(queue -> queue.size() == 0 && !lag.isBehind(queue.partition));
+        return byPartition.values().stream()
+                .allMatch(queue -> queue.unprocessed() == 0 && !lag.isBehind(queue.partition));
     }
 
+    /** Holds back the records from an offset on, until the limit is raised. A lower limit does not take back records that an earlier one let in. */
+    public void limit(TopicPartition partition, long offset) {
+        queue(partition).limit(offset);
+    }
+
+    /** Returns the number of added records that are not processed, including those beyond the limit. */
+    public int unprocessed(TopicPartition partition) {
+        return queue(partition).unprocessed();
+    }
+
+    /** Returns the number of records that the task may process next. */
     public int buffered(TopicPartition partition) {
         return queue(partition).size();
     }
@@ -179,7 +193,7 @@ public final class StreamTask {
                         queue.partition.topic(),
                         caughtUpMs.getOrDefault(queue.partition, CatchUp.UNKNOWN),
                         queue.partitionTimeMs(),
-                        queue.size() > 0))
+                        queue.unprocessed() > 0))
                 .toList();
         return graph.closeWindows(inputs, lastRecordMs, timeIsUp);
     }

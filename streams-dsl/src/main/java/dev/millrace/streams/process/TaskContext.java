@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.operator.EventClock;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.operator.TaskTime;
 import dev.millrace.streams.plan.SerdeUse;
 import dev.millrace.streams.plan.TaskId;
@@ -44,6 +45,7 @@ final class TaskContext implements OperatorContext {
     boolean mayBeReplay;
 
     boolean commitRequested;
+    Stepping stepping = Stepping.NONE;
 
     TaskContext(TaskSetup task, TaskBlueprint blueprint) {
         this.taskId = task.id();
@@ -105,6 +107,11 @@ final class TaskContext implements OperatorContext {
         headers = origin.headers();
         recordMs = origin.timestampMs();
         sourceTimeMs = origin.sourceTimeMs();
+    }
+
+    @Override
+    public Stepping stepping() {
+        return stepping;
     }
 
     @Override

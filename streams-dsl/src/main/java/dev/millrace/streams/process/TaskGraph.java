@@ -1,6 +1,7 @@
 package dev.millrace.streams.process;
 
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.InputRule;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.OffsetMetadata;
@@ -110,6 +111,26 @@ public interface TaskGraph extends AutoCloseable {
 
     /** Sends the updates of all stores. Returns false if the time was up before all were sent, or if calls to a service are open. */
     boolean flush(BooleanSupplier timeIsUp);
+
+    /** Called after the last flush before a commit. */
+    default void beforeCommit() {}
+
+    default void setStepping(Stepping stepping) {}
+
+    /** Returns whether operators have work left for a flush at a position. */
+    default boolean awaitsPosition() {
+        return false;
+    }
+
+    /** Returns whether a row fails, and the task is so new that the row's correction may still be on its way. */
+    default boolean awaitsCorrection() {
+        return false;
+    }
+
+    /** Returns whether processed records or existing rows have further results, which come after a commit. */
+    default boolean hasDeferredWork() {
+        return false;
+    }
 
     /** Returns whether an operator has asked for a commit since the last flush, or a backfill needs one for its next step. */
     default boolean commitRequested() {

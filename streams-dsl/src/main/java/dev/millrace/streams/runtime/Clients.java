@@ -79,6 +79,9 @@ public final class Clients {
     private final long commitWaitMsMax;
     private final String compression;
 
+    /** An aborted transaction of a mirror is no state of its source, whatever the application's own guarantee. */
+    private final boolean mayFollowMirror;
+
     Clients(Settings settings, FrontEnd frontEnd, String processId, Hosting hosting) {
         this.settings = settings;
         this.group = new GroupView(
@@ -90,6 +93,7 @@ public final class Clients {
         this.instanceId = settings.applicationId() + "-" + Objects.requireNonNullElse(hosting.instanceId(), processId);
         this.commitWaitMsMax = frontEnd.commitWaitMsMax();
         this.compression = frontEnd.compression();
+        this.mayFollowMirror = hosting.input() != null && hosting.input().mayFollowMirror();
     }
 
     /**
@@ -253,7 +257,7 @@ public final class Clients {
         config.putAll(DESERIALIZERS);
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        if (settings.exactlyOnce()) {
+        if (settings.exactlyOnce() || mayFollowMirror) {
             config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         }
         return config;

@@ -26,6 +26,19 @@ final class Committer {
     /** The longest interval with at-least-once if final results wait for the flush of a cache. */
     private static final long FINAL_RESULTS_INTERVAL_MS = 500;
 
+    /** Readers see nothing of a commit within a step, so those are rare, and caches combine more changes. */
+    private static final long WITHIN_STEP_INTERVAL_MS = 2_000;
+
+    /** The longest interval with at-least-once between steps, since readers see output only after a commit. */
+    private static final long BETWEEN_STEPS_INTERVAL_MS = 100;
+
+    /** Chooses the interval of commits. */
+    enum Pace {
+        USUAL,
+        WITHIN_STEP,
+        BETWEEN_STEPS
+    }
+
     private final Engine engine;
     private final Clock clock;
     private final Consumer<byte[], byte[]> consumer;
@@ -42,6 +55,8 @@ final class Committer {
     /** The requests that came before the last commit. */
     private volatile long requestsServed;
 
+    private Pace pace = Pace.USUAL;
+    private long commits;
     private boolean flushing;
     private long startedAtMs;
     private long committedAtMs;
@@ -79,8 +94,31 @@ final class Committer {
         return Math.min(engine.settings.commitIntervalMs(), resultsWait ? FINAL_RESULTS_INTERVAL_MS : Long.MAX_VALUE);
     }
 
+    void setPace(Pace next) {
+        pace = next;
+    }
+
+    /** Returns the number of commits that were due and are done, including those without any work. */
+    long commits() {
+        return commits;
+    }
+
+    /** Flushes the stores without a commit. Returns false if the time was up: a commit then follows, and completes the flush. */
+    boolean flushEarly(long timeMs) {
+        startedAtMs = clock.nowMs();
+        flushing = flushing || !flush(timeMs);
+        return !flushing;
+    }
+
     long untilDueMs() {
-        return Math.max(0, Math.max(intervalMs, putOffMs) - (clock.nowMs() - committedAtMs));
+        long pacedMs =
+                switch (pace) {
+                    case USUAL -> intervalMs;
+                    case WITHIN_STEP -> WITHIN_STEP_INTERVAL_MS;
+                    case BETWEEN_STEPS ->
+                        engine.settings.exactlyOnce() ? intervalMs : Math.min(intervalMs, BETWEEN_STEPS_INTERVAL_MS);
+                };
+        return Math.max(0, Math.max(pacedMs, putOffMs) - (clock.nowMs() - committedAtMs));
     }
 
     /** Returns whether a commit has begun to flush the stores. No record may be processed until it is done. */
@@ -156,6 +194,7 @@ final class Committer {
         }
         try {
             commit(open);
+            commits++;
             requestsServed = requestsSeen;
             tables.onCommit(open.delivered, false);
             if (purge.due(nowMs)) {
@@ -206,6 +245,7 @@ final class Committer {
                     "Results that had gathered could not all be processed in time",
                     new IllegalStateException("More than " + flushMsMax + " ms were needed"));
         }
+        tasks.runningTasks().forEach(task -> task.graph().beforeCommit());
         tables.requireIntact();
         var ordered = new OrderedCommit(tasks.runningTasks());
         Map<TopicPartition, OffsetAndMetadata> moved = progress(false);
@@ -244,19 +284,14 @@ final class Committer {
                 Long committed = slot.committed.get(partition);
                 String metadata = task.graph().offsetMetadata(task.partitionTimeMs(partition));
                 boolean changed = committed == null
-                        || committed != nextOffset(task, partition)
+                        || committed != tasks.nextOffset(task, partition)
                         || !metadata.equals(slot.committedMetadata.get(partition));
                 if ((withUnmoved || changed) && acceptsOffsets(partition.topic())) {
-                    offsets.put(partition, new OffsetAndMetadata(nextOffset(task, partition), metadata));
+                    offsets.put(partition, new OffsetAndMetadata(tasks.nextOffset(task, partition), metadata));
                 }
             }
         }
         return offsets;
-    }
-
-    private long nextOffset(StreamTask task, TopicPartition partition) {
-        long waiting = task.firstWaitingOffset(partition);
-        return waiting >= 0 ? waiting : consumer.position(partition);
     }
 
     /** Returns false for a deleted topic, whose offsets the clients would retry for a minute. The consumer knows the others without asking. */

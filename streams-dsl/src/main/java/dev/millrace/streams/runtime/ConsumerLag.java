@@ -2,6 +2,7 @@ package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.config.Settings;
 import dev.millrace.streams.process.InputLag;
+import dev.millrace.streams.process.StreamTask;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -15,6 +16,8 @@ final class ConsumerLag implements InputLag {
     private final long idleMsMax;
     private final int bufferedMax;
     private final Map<TopicPartition, Boolean> answers = new HashMap<>();
+    private final Map<TopicPartition, Boolean> awaited = new HashMap<>();
+    private InputLimits limits = InputLimits.NONE;
     private boolean tablesLoading;
 
     ConsumerLag(Consumer<?, ?> consumer, Settings settings) {
@@ -28,11 +31,22 @@ final class ConsumerLag implements InputLag {
     void refresh(InputStatus input) {
         tablesLoading = input.tablesLoading();
         answers.clear();
+        awaited.clear();
+    }
+
+    /** Sets the offsets beyond which no task waits for records. Call it with each refresh. */
+    void limit(InputLimits next) {
+        limits = next;
     }
 
     @Override
     public boolean hasMore(TopicPartition partition) {
-        return waits && isBehind(partition);
+        return waits && awaited.computeIfAbsent(partition, this::hasMoreWithinLimit);
+    }
+
+    private boolean hasMoreWithinLimit(TopicPartition partition) {
+        long limit = limits.of(partition);
+        return limit == StreamTask.NO_LIMIT ? isBehind(partition) : consumer.position(partition) < limit;
     }
 
     @Override

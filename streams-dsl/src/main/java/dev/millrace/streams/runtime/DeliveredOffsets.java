@@ -1,5 +1,6 @@
 package dev.millrace.streams.runtime;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,13 @@ final class DeliveredOffsets {
     /** Returns the offset after the last acknowledged record, or 0. */
     long next(TopicPartition partition) {
         return of(partition).get();
+    }
+
+    /** Returns a copy of the offsets after the last acknowledged records. */
+    Map<TopicPartition, Long> all() {
+        var all = new HashMap<TopicPartition, Long>();
+        next.forEach((partition, offset) -> all.put(partition, offset.get()));
+        return all;
     }
 
     /** Forgets the records of an earlier task, whose topic may have been created again since. */

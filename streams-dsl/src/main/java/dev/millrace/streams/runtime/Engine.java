@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +59,10 @@ public final class Engine {
     final List<LocalRoute> localRoutes;
     final WatermarkPlan watermarkPlan;
     final FutureTimestamps futureTimestamps;
+    final @Nullable HostedInput hostedInput;
+
+    /** The limits of the step that a thread has last begun; null until the threads know them. */
+    volatile @Nullable InputLimits inputLimits;
 
     /** Published by the {@link InputWatcher}. */
     volatile InputStatus input = InputStatus.NONE;
@@ -79,6 +84,8 @@ public final class Engine {
             BooleanSupplier paused,
             Hosting hosting) {
         this.paused = paused;
+        this.hostedInput = hosting.input();
+        this.inputLimits = hostedInput == null ? InputLimits.NONE : null;
         this.settings = settings;
         this.frontEnd = frontEnd;
         this.topics = frontEnd.topics();

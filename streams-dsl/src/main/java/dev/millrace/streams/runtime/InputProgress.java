@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.plan.InternalTopics;
 import dev.millrace.streams.plan.WatermarkPlan;
 import dev.millrace.streams.process.progress.Backfills;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +31,7 @@ public final class InputProgress {
      * <p>Offsets are requested before the ends. So the results of all input below the committed offsets are below the ends
      * of the repartition topics; if those ends are committed as well, no record is on its way between sub-topologies.
      *
-     * <p>The rows that an added operator has yet to receive count as input, and so do results that wait for a watermark. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
+     * <p>The rows that an added operator has yet to receive count as input, and so do results that wait for a watermark or a position. Expired and deleted records count as processed. Of the global tables, only those of this instance are known.
      *
      * @throws org.apache.kafka.common.errors.ApiException if the brokers don't answer
      */
@@ -39,6 +40,9 @@ public final class InputProgress {
         topics.addAll(engine.topics.repartitionTopics());
         Map<TopicPartition, OffsetAndMetadata> committed = committed();
         return !awaitsBackfill(committed)
+                && committed.entrySet().stream()
+                        .noneMatch(offset -> topics.contains(offset.getKey().topic())
+                                && OffsetMetadata.awaitsPosition(offset.getValue()))
                 && offsets.hasReached(topics, GroupOffsets.offsetsOf(committed))
                 && offsets.hasReached(engine.topics.globalTopics(), engine.globalOffsets)
                 && hasReleasedResults(committed);

@@ -7,6 +7,7 @@ import dev.millrace.streams.plan.TimePolicy;
 import dev.millrace.streams.process.progress.CatchUp;
 import dev.millrace.streams.process.progress.WatermarkTracker;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -167,8 +168,12 @@ public final class InputWatcher implements AutoCloseable {
         Map<TopicPartition, Long> ends = progress.ends(plan.flow().feeds().keySet());
         watermarks.onOffsets(committed, betweenMs, ends, ending != null);
         resultsWait = engine.watermarkPlan.withPartitionsOf(ends.keySet()).delaysResults();
-        if (loading != null) {
-            loading.onOffsets(nowMs, committed, ends);
+        InputLimits limits = engine.inputLimits;
+        if (loading != null && limits != null) {
+            // A step's streams wait for its tables, which can't be read beyond the step.
+            var reachable = new HashMap<>(ends);
+            reachable.replaceAll((partition, end) -> Math.min(end, limits.of(partition)));
+            loading.onOffsets(nowMs, committed, reachable);
             if (loading.overallMs() != CatchUp.UNKNOWN) {
                 LOG.info("Tables are loaded: application={}", engine.settings.applicationId());
                 loading = null;

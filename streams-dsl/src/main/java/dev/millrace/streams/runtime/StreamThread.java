@@ -86,6 +86,7 @@ public final class StreamThread implements Runnable {
     private final TopicCheck topics;
     private final Clock clock;
     private final Committer committer;
+    private final @Nullable StepDriver steps;
     private final TaskScheduler scheduler;
     private final LocalRouting routing;
     private final LagGauge lag;
@@ -141,7 +142,9 @@ public final class StreamThread implements Runnable {
         this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, this::onCommitted);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
-        this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings));
+        this.steps =
+                engine.hostedInput == null ? null : new StepDriver(engine, engine.hostedInput, admin, tasks, committer);
+        this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings), steps);
     }
 
     public static String name(Settings settings, int number) {
@@ -358,7 +361,7 @@ public final class StreamThread implements Runnable {
         }
     }
 
-    private void poll() {
+    private void poll() throws InterruptedException {
         long waitMs = changelogs.idle() ? scheduler.pollWaitMs() : 0;
         if (membership.expectsNewGeneration()) {
             waitMs = TaskScheduler.WORK_MS_MIN;
@@ -368,6 +371,9 @@ public final class StreamThread implements Runnable {
         waitsForRecords = changelogs.idle() && scheduler.isIdle();
         long startMs = clock.nowMs();
         try {
+            if (steps != null && !membership.expectsNewGeneration()) {
+                waitMs = steps.awaitRound(waitMs);
+            }
             polled = consumer.poll(Duration.ofMillis(waitMs));
         } catch (InvalidOffsetException e) {
             offsetReset.apply(e);
@@ -380,6 +386,9 @@ public final class StreamThread implements Runnable {
         if (failed != null) {
             failedInRebalance = null;
             throw failed;
+        }
+        if (steps != null) {
+            steps.onPolled(polled.partitions());
         }
         tasks.add(polled);
         if (polled.isEmpty() && scheduler.isIdle()) {
@@ -416,9 +425,16 @@ public final class StreamThread implements Runnable {
         endSession(ProducerSession::abandon);
         tasks.reset();
         scheduler.reset();
+        resetSteps();
         publish();
         closing.await(pauseMs, TimeUnit.MILLISECONDS);
         topics.start(); // A topic that is gone may be the cause.
+    }
+
+    private void resetSteps() {
+        if (steps != null) {
+            steps.reset();
+        }
     }
 
     private void commitLast() {
@@ -501,6 +517,7 @@ public final class StreamThread implements Runnable {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             joined = true;
+            resetSteps();
             if (engine.inputPlan.loadsTables()) {
                 committer.request(); // A new instance waits for this one's offsets.
             }

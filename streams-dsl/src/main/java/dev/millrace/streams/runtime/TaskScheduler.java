@@ -3,6 +3,7 @@ package dev.millrace.streams.runtime;
 import dev.millrace.streams.process.Clock;
 import dev.millrace.streams.process.StreamTask;
 import dev.millrace.streams.process.TaskTurns;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a thread does between two polls, and how long a poll may wait. The tasks process records, close their idle windows and
@@ -21,13 +22,15 @@ final class TaskScheduler {
     private final TaskSlots tasks;
     private final Committer committer;
     private final ConsumerLag lag;
+    private final @Nullable StepDriver steps;
     private final TaskTurns turns;
     private final long workMsMax;
 
     private InputStatus appliedInput = InputStatus.NONE;
     private boolean workLeft;
 
-    TaskScheduler(Engine engine, TaskSlots tasks, Committer committer, ConsumerLag lag) {
+    TaskScheduler(Engine engine, TaskSlots tasks, Committer committer, ConsumerLag lag, @Nullable StepDriver steps) {
+        this.steps = steps;
         this.engine = engine;
         this.clock = engine.clock;
         this.tasks = tasks;
@@ -53,13 +56,22 @@ final class TaskScheduler {
      *
      * @param paused whether the tasks may only commit
      */
-    void run(ProducerSession session, boolean paused) {
+    void run(ProducerSession session, boolean paused) throws InterruptedException {
+        boolean mayProcess = steps == null ? !paused : steps.beforeTurn(paused);
         if (!committer.isFlushing()) {
-            workLeft = !paused && process();
+            workLeft = mayProcess && process();
         }
+        advanceSteps(session);
         maybeCommit(session);
-        if (!paused && !tasks.hasOpenCalls()) {
+        advanceSteps(session);
+        if (mayProcess && !tasks.hasOpenCalls()) {
             workLeft |= tasks.commitRequested(); // Released results may need several commits.
+        }
+    }
+
+    private void advanceSteps(ProducerSession session) {
+        if (steps != null) {
+            steps.advance(session, workMsMax);
         }
     }
 
@@ -72,6 +84,7 @@ final class TaskScheduler {
     /** Returns whether the time was up before the work was done. */
     private boolean process() {
         lag.refresh(engine.input);
+        lag.limit(tasks.limits());
         long workMs = Math.max(WORK_MS_MIN, Math.min(workMsMax, committer.untilDueMs()));
         boolean recordsLeft = turns.process(tasks.runningTasks(), clock.nowMs() + workMs, lag);
         boolean windowsLeft = !closeWindows(clock.nowMs() + workMsMax);

@@ -1,9 +1,11 @@
 package dev.millrace.streams.runtime;
 
 import dev.millrace.streams.operator.Caller;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.plan.TaskId;
 import dev.millrace.streams.process.LocalExchange;
 import dev.millrace.streams.process.StreamTask;
+import dev.millrace.streams.process.TaskGraph;
 import dev.millrace.streams.process.TaskSetup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -45,6 +48,8 @@ final class TaskSlots {
     private final FrontEnd.TaskFactory factory;
     private final Map<TaskId, TaskSlot> slots = new TreeMap<>();
     private final Map<TopicPartition, TaskSlot> byPartition = new HashMap<>();
+    private InputLimits limits = InputLimits.NONE;
+    private Stepping stepping = Stepping.NONE;
     private long generation;
     private List<TaskSlot> running = List.of();
     private volatile List<StreamTask> runningTasks = List.of();
@@ -76,6 +81,46 @@ final class TaskSlots {
 
     List<StreamTask> runningTasks() {
         return runningTasks;
+    }
+
+    boolean any(Predicate<TaskGraph> condition) {
+        return runningTasks.stream().map(StreamTask::graph).anyMatch(condition);
+    }
+
+    InputLimits limits() {
+        return limits;
+    }
+
+    /** Sets how far the tasks may read, also those that start later. */
+    void limit(InputLimits nextLimits, Stepping nextStepping) {
+        limits = nextLimits;
+        stepping = nextStepping;
+        runningTasks.forEach(this::applyLimits);
+    }
+
+    private void applyLimits(StreamTask task) {
+        task.partitions().forEach(partition -> task.limit(partition, limits.of(partition)));
+        task.graph().setStepping(stepping);
+    }
+
+    /** Returns whether records wait beyond the limits. */
+    boolean holdRecords() {
+        return runningTasks.stream().anyMatch(task -> task.partitions().stream()
+                .anyMatch(each -> task.unprocessed(each) > task.buffered(each)));
+    }
+
+    /** Returns whether the tasks have processed their partitions up to these offsets. All tasks must be running. */
+    boolean haveReached(Map<TopicPartition, Long> ends) {
+        return ends.entrySet().stream().allMatch(end -> {
+            TaskSlot slot = byPartition.get(end.getKey());
+            return slot == null || nextOffset(slot.task(), end.getKey()) >= end.getValue();
+        });
+    }
+
+    /** Returns the offset at which a restarted task would continue. */
+    long nextOffset(StreamTask task, TopicPartition partition) {
+        long waiting = task.firstWaitingOffset(partition);
+        return waiting >= 0 ? waiting : consumer.position(partition);
     }
 
     /** Returns how long the thread may wait before it looks for the results of calls, or {@link Caller#NO_CALLS}. */
@@ -243,13 +288,13 @@ final class TaskSlots {
             List<ConsumerRecord<byte[], byte[]>> records = polled.records(partition);
             task.add(partition, records);
             slot.lastFetched.put(partition, records.get(records.size() - 1).offset());
-            if (task.buffered(partition) > engine.settings.bufferedRecordsPerPartition()) {
+            if (task.unprocessed(partition) > engine.settings.bufferedRecordsPerPartition()) {
                 consumer.pause(Set.of(partition));
             }
         }
     }
 
-    /** Returns the records that wait in the tasks and at the brokers, by the consumer's last fetches; -1 if that is not known. */
+    /** Returns the records that wait in the tasks and at the brokers, by the consumer's last fetches; -1 if that is not known. It is not 0 while results wait for a position. */
     long lag() {
         long lag = 0;
         for (TaskSlot slot : running) {
@@ -258,10 +303,10 @@ final class TaskSlots {
                 if (unread.isEmpty()) {
                     return -1;
                 }
-                lag += unread.getAsLong() + slot.task().buffered(partition);
+                lag += unread.getAsLong() + slot.task().unprocessed(partition);
             }
         }
-        return allRunning() ? lag : -1;
+        return allRunning() ? Math.max(lag, any(TaskGraph::awaitsPosition) ? 1 : 0) : -1;
     }
 
     /** Passes the watermarks of their partitions to the running tasks. */
@@ -283,7 +328,7 @@ final class TaskSlots {
             TaskSlot slot = byPartition.get(partition);
             if (slot != null
                     && slot.running()
-                    && slot.task().buffered(partition) <= engine.settings.bufferedRecordsPerPartition()) {
+                    && slot.task().unprocessed(partition) <= engine.settings.bufferedRecordsPerPartition()) {
                 drained.add(partition);
             }
         }
@@ -329,6 +374,7 @@ final class TaskSlots {
     }
 
     private void start(TaskSlot slot) {
+        applyLimits(slot.task());
         slot.task().graph().start();
         consumer.resume(slot.partitions);
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorContext;
 import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.Stepping;
 import dev.millrace.streams.record.stored.StoredRows;
 import dev.millrace.streams.state.table.ByteRow;
 import dev.millrace.streams.state.table.Cursor;
@@ -20,8 +21,8 @@ import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the rows of a changing relation on which a function fails, and reports those that outlast a delay or the input. A task that failed
- * at once would never reach the record that corrects the row. An entry has the copies, their first time, and the input record that caused them.
+ * Keeps the rows of a changing relation on which a function fails, and reports those that outlast their step. With plain input, they must
+ * outlast a delay or the input. A task that failed at once would never reach the record that corrects the row. An entry has the copies, their first time, and the input record that caused them.
  */
 final class FailingRows {
 
@@ -32,6 +33,9 @@ final class FailingRows {
     private final OperatorContext context;
     private final Consumer<@Nullable Object[]> report;
     private long checkAtMs;
+    private boolean mayHaveRows = true;
+    private boolean hadPosition;
+    private boolean changedInStep = true;
 
     /** @param report repeats the failure of a row, and applies the policy */
     FailingRows(RowStore store, int part, OperatorContext context, Consumer<@Nullable Object[]> report) {
@@ -47,6 +51,8 @@ final class FailingRows {
     }
 
     void add(@Nullable Object[] row, long weight) {
+        mayHaveRows = true;
+        changedInStep = true;
         StoreEntry.Plain entry = store.entry(Member.concat(prefix, StoredRows.toBytes(row)), StoreEntry.Plain::new);
         long copies = entry.number(0) + weight;
         if (copies <= 0) {
@@ -58,12 +64,39 @@ final class FailingRows {
         }
     }
 
-    void beforeCommit() {
+    void onFlush() {
+        Stepping stepping = context.stepping();
+        if (stepping == Stepping.UNDER_WAY) {
+            return;
+        }
+        changedInStep = false;
+        if (stepping == Stepping.PARTLY_AT_POSITION && !hadPosition) {
+            start(); // The plain input has waited for the first load.
+        }
+        hadPosition = true;
         long nowMs = context.wallClockMs();
-        if (nowMs >= checkAtMs) {
+        if (stepping == Stepping.AT_POSITION) {
+            reportUpTo(Long.MAX_VALUE);
+        } else if (nowMs >= checkAtMs) {
             checkAtMs = nowMs + DELAY_MS / 10;
             reportUpTo(nowMs - DELAY_MS);
         }
+    }
+
+    /** The newest position may be the one at which the job has failed, since a mirror that starts with the job has yet to announce another. */
+    boolean awaitsCorrection() {
+        if (hadPosition || context.wallClockMs() >= checkAtMs) {
+            return false;
+        }
+        try (Cursor rows = store.scan(KeyRange.withPrefix(prefix), true)) {
+            return rows.next() != null;
+        }
+    }
+
+    boolean awaitsPosition() {
+        return context.stepping() != Stepping.NONE
+                && mayHaveRows
+                && (changedInStep || context.wallClockMs() >= checkAtMs);
     }
 
     void onIdle(Idleness idleness) {
@@ -73,6 +106,10 @@ final class FailingRows {
     }
 
     private void reportUpTo(long sinceMs) {
+        if (!mayHaveRows) {
+            return;
+        }
+        boolean hasLaterRows = false;
         Origin origin = context.origin();
         try (Cursor rows = store.scan(KeyRange.withPrefix(prefix), true)) {
             for (ByteRow row = rows.next(); row != null; row = rows.next()) {
@@ -82,9 +119,12 @@ final class FailingRows {
                     context.setOrigin(new Origin(cause, null, origin.timestampMs(), origin.sourceTimeMs()));
                     report.accept(StoredRows.read(row.key(), prefix.length));
                     store.set(store.entry(row.key(), StoreEntry.Plain::new), null);
+                } else {
+                    hasLaterRows = true;
                 }
             }
         }
+        mayHaveRows = hasLaterRows;
         context.setOrigin(origin);
     }
 

@@ -2,7 +2,6 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.Operator;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.JoinInput;
@@ -11,7 +10,6 @@ import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.RowTimes;
 import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.record.UnfitValueException;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -37,31 +35,7 @@ final class JoinOperator extends StatefulOperator {
         this.step = step;
         this.left = new Side(setup, step.left(), true);
         this.right = new Side(setup, step.right(), false);
-        this.failing = step.tentative()
-                ? new FailingRows(store, FAILING, context, pair -> matches(step.condition(), pair, 1))
-                : null;
-    }
-
-    @Override
-    public void start() {
-        if (failing != null) {
-            failing.start();
-        }
-    }
-
-    @Override
-    boolean sendPending(BooleanSupplier timeIsUp) {
-        if (failing != null) {
-            failing.beforeCommit();
-        }
-        return true;
-    }
-
-    @Override
-    public void onIdle(Idleness idleness) {
-        if (failing != null) {
-            failing.onIdle(idleness);
-        }
+        this.failing = step.tentative() ? keepFailingRows(FAILING, pair -> matches(step.condition(), pair, 1)) : null;
     }
 
     private boolean holds(@Nullable Object[] pair, long weight) {

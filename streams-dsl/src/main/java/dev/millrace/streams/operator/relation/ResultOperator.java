@@ -1,11 +1,14 @@
 package dev.millrace.streams.operator.relation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.millrace.streams.operator.CommittedLong;
 import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.operator.Origin;
+import dev.millrace.streams.operator.Stepping;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.record.stored.StoredRows;
@@ -19,7 +22,10 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records of changes. Those of a key are combined until the commit, so that an update is one record, and no tombstone. */
+/**
+ * Makes records of changes. Those of a key are combined until the end of the step, or without steps until the commit. So an update is one record,
+ * and no tombstone.
+ */
 final class ResultOperator extends RelationOperator {
 
     private static final int PENDING_MAX = 50_000;
@@ -27,14 +33,8 @@ final class ResultOperator extends RelationOperator {
     /** A result of endless input counts as empty after this time. Most have a row by then, and their readers meet no description. */
     private static final long EMPTY_AFTER_MS = 10_000;
 
-    private record Change(
-            @Nullable Object[] key,
-            @Nullable Object @Nullable [] before,
-            @Nullable Object @Nullable [] after,
-            long timestampMs) {}
-
     private final RelationStep.Result step;
-    private final Map<ByteKey, Change> pending = new LinkedHashMap<>();
+    private final Map<ByteKey, ResultChange> pending = new LinkedHashMap<>();
     private final long startMs;
 
     /** Is 0 while this task owes the topic its first record. */
@@ -43,6 +43,12 @@ final class ResultOperator extends RelationOperator {
     /** The header of the records from the first tombstone of a row id up to the commit. */
     private @Nullable Header commit;
 
+    /** Null for a result that holds no changes beyond a commit. */
+    private final @Nullable StoredChanges stored;
+
+    private boolean hadPosition;
+    private boolean hasInputEnded;
+
     ResultOperator(OperatorSetup setup, RelationStep.Result step) {
         super(setup);
         this.step = step;
@@ -50,6 +56,21 @@ final class ResultOperator extends RelationOperator {
         this.begun = step.empty() != null && step.empty().partition() == setup.partition()
                 ? setup.committedLong("begun")
                 : new CommittedLong(1);
+        PlanNode keeper = step.keeper();
+        this.stored = keeper == null
+                ? null
+                : new StoredChanges(
+                        (RowStore) setup.store(
+                                keeper, keeper.step().stores().get(0).name()),
+                        name,
+                        context);
+    }
+
+    @Override
+    public void start() {
+        if (stored != null) {
+            stored.start();
+        }
     }
 
     @Override
@@ -64,58 +85,114 @@ final class ResultOperator extends RelationOperator {
         }
         pending.merge(
                 new ByteKey(StoredRows.toBytes(key)),
-                new Change(key, weight < 0 ? value : null, weight < 0 ? null : value, timestampMs),
-                (first, last) -> new Change(last.key, first.before, last.after, last.timestampMs));
+                new ResultChange(key, weight < 0 ? value : null, weight < 0 ? null : value, timestampMs),
+                ResultChange::followedBy);
         if (pending.size() >= PENDING_MAX) {
-            writePending();
+            if (stored != null && (context.stepping() != Stepping.NONE || hasStored())) {
+                storePending(stored);
+            } else {
+                writePending();
+            }
+        }
+    }
+
+    @Override
+    public void afterStep() {
+        if (stored != null && (stored.needsCommit() || (hasStored() && context.stepping() == Stepping.NONE))) {
+            context.requestCommit();
         }
     }
 
     @Override
     public boolean flush(BooleanSupplier timeIsUp) {
-        writePending();
+        boolean isUnderWay = context.stepping() == Stepping.UNDER_WAY;
+        hadPosition |= !isUnderWay;
+        if (stored == null || (!isUnderWay && stored.isEmpty())) {
+            writePending();
+        } else if (!isUnderWay) {
+            storePending(stored);
+            stored.sendSome(this::writeChange);
+        }
         commit = null;
-        if (context.wallClockMs() - startMs >= EMPTY_AFTER_MS) {
-            describeIfEmpty();
+        if (owesDescription() && hadPosition && pending.isEmpty() && !hasStored()) {
+            RelationStep.EmptyResult empty = requireNonNull(step.empty());
+            writeWith(empty.description(), empty.key().length == 0 ? null : empty.key(), null, 0);
         }
         return true;
     }
 
     @Override
-    public void onIdle(Idleness idleness) {
-        if (idleness.isEndOfInput()) {
-            flush(() -> false);
-            describeIfEmpty();
+    public void beforeCommit() {
+        if (stored != null) {
+            storePending(stored);
+            stored.onCommit();
         }
     }
 
-    private void describeIfEmpty() {
-        RelationStep.EmptyResult empty = step.empty();
-        if (empty != null && begun.get() == 0) {
-            writeWith(empty.description(), empty.key().length == 0 ? null : empty.key(), null, 0);
+    @Override
+    public boolean awaitsPosition() {
+        return hasStored() || (!hadPosition && context.stepping() != Stepping.NONE);
+    }
+
+    @Override
+    public void onIdle(Idleness idleness) {
+        if (idleness.isEndOfInput()) {
+            hasInputEnded = true;
+            flush(() -> false);
+        }
+    }
+
+    private boolean hasStored() {
+        return stored != null && !stored.isEmpty();
+    }
+
+    private boolean owesDescription() {
+        return begun.get() == 0 && (hasInputEnded || context.wallClockMs() - startMs >= EMPTY_AFTER_MS);
+    }
+
+    /** Changes for which there is no room go to the topic early. Its readers still wait for the position. */
+    private void storePending(StoredChanges changes) {
+        if (changes.isFull()) {
+            pending.replaceAll((key, change) -> changes.take(key.bytes(), change));
+            writePending();
+        } else {
+            pending.forEach((key, change) -> changes.add(key.bytes(), change));
+            pending.clear();
         }
     }
 
     /** Writes tombstones first, since a target may take two keys for equal, such as 1.0 and 1.00. */
     private void writePending() {
-        String commitHeader = step.commitHeader();
-        for (Change change : pending.values()) {
-            if (change.after == null && change.before != null) {
-                if (commit == null && commitHeader != null) {
-                    commit = new RecordHeader(
-                            commitHeader, Long.toString(context.wallClockMs()).getBytes(UTF_8));
-                }
-                var removed = commitHeader == null ? null : new RelationStep.Removed(change.key, change.before);
-                writeWith(commit, change.key, removed, change.timestampMs);
+        for (ResultChange change : pending.values()) {
+            if (change.isRemoval()) {
+                writeChange(change);
             }
         }
-        for (Change change : pending.values()) {
-            if (change.after != null && !Arrays.deepEquals(change.before, change.after)) {
-                writeWith(
-                        change.before == null ? commit : step.replaces(), change.key, change.after, change.timestampMs);
+        for (ResultChange change : pending.values()) {
+            if (!change.isRemoval() && !change.isEmpty()) {
+                writeChange(change);
             }
         }
         pending.clear();
+    }
+
+    private void writeChange(ResultChange change) {
+        if (!change.isRemoval()) {
+            writeWith(
+                    change.before() == null ? commit : step.replaces(),
+                    change.key(),
+                    change.after(),
+                    change.timestampMs());
+            return;
+        }
+        String commitHeader = step.commitHeader();
+        if (commit == null && commitHeader != null) {
+            commit = new RecordHeader(
+                    commitHeader, Long.toString(context.wallClockMs()).getBytes(UTF_8));
+        }
+        var removed =
+                commitHeader == null ? null : new RelationStep.Removed(change.key(), requireNonNull(change.before()));
+        writeWith(commit, change.key(), removed, change.timestampMs());
     }
 
     private void writeWith(@Nullable Header header, @Nullable Object key, @Nullable Object value, long timestampMs) {

@@ -120,6 +120,17 @@ final class RowStore implements RestorableStore, TableOwner {
         }
     }
 
+    /** Reads a key that never has an entry. */
+    byte @Nullable [] get(byte[] key) {
+        return table.get(key);
+    }
+
+    /** Writes a key that never has an entry, and logs it at once. */
+    void put(byte[] key, byte @Nullable [] value, long nowMs) {
+        table.put(key, value);
+        setup.changelog().append(key, value, nowMs);
+    }
+
     Cursor scan(KeyRange range, boolean forward) {
         write();
         return table.scan(range, forward);

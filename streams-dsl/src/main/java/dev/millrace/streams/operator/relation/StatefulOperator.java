@@ -9,6 +9,7 @@ import dev.millrace.streams.plan.StoreSpec;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ abstract class StatefulOperator extends RelationOperator {
     /** Stands in for the watermark in a task that has none, as in a test. */
     private final @Nullable EventClock streamTime;
 
+    private @Nullable FailingRows failingRows;
+
     StatefulOperator(OperatorSetup setup, RelationStep.Stateful step) {
         super(setup);
         StoreSpec spec = step.state().store();
@@ -46,6 +49,29 @@ abstract class StatefulOperator extends RelationOperator {
                 holdsResults ? setup.committedLong(spec, 'e', Long.MIN_VALUE) : new CommittedLong(Long.MIN_VALUE);
         this.streamTime =
                 expires && !setup.waitsForWatermark() ? setup.taskTime().streamTime() : null;
+    }
+
+    /** Keeps failing rows in a part of the store, and has them reported in time. Call it at most once. */
+    final FailingRows keepFailingRows(int part, Consumer<@Nullable Object[]> report) {
+        failingRows = new FailingRows(store, part, context, report);
+        return failingRows;
+    }
+
+    @Override
+    public final void start() {
+        if (failingRows != null) {
+            failingRows.start();
+        }
+    }
+
+    @Override
+    public final boolean awaitsCorrection() {
+        return failingRows != null && failingRows.awaitsCorrection();
+    }
+
+    @Override
+    public final boolean awaitsPosition() {
+        return failingRows != null && failingRows.awaitsPosition();
     }
 
     /** Sends the results that the operator has combined since the last call. Returns false if the time was up before. */
@@ -86,6 +112,9 @@ abstract class StatefulOperator extends RelationOperator {
 
     @Override
     public void onIdle(Idleness idleness) {
+        if (failingRows != null) {
+            failingRows.onIdle(idleness);
+        }
         if (holdsResults && idleness.isEndOfInput()) {
             store.expire(
                     Long.MAX_VALUE - 1,
@@ -101,6 +130,9 @@ abstract class StatefulOperator extends RelationOperator {
     public final boolean flush(BooleanSupplier timeIsUp) {
         if (!(streamTime == null ? sendPending(timeIsUp) : onWatermark(streamTime.timeMs(), timeIsUp))) {
             return false;
+        }
+        if (failingRows != null) {
+            failingRows.onFlush();
         }
         store.flush(context.wallClockMs());
         return true;

@@ -1,10 +1,8 @@
 package dev.millrace.streams.operator.relation;
 
-import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.record.UnfitValueException;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Filters, maps or repeats each row of a changing relation. A row on which that fails is bad only if it stays. */
@@ -16,12 +14,7 @@ final class TentativeOperator extends StatefulOperator {
     TentativeOperator(OperatorSetup setup, RelationStep.ComputeTentative step) {
         super(setup, step);
         this.mapper = step.mapper();
-        this.failing = new FailingRows(store, 0, context, this::report);
-    }
-
-    @Override
-    public void start() {
-        failing.start();
+        this.failing = keepFailingRows(0, this::report);
     }
 
     @Override
@@ -31,17 +24,6 @@ final class TentativeOperator extends StatefulOperator {
         } catch (UnfitValueException thrownAgainByReport) {
             failing.add(row, weight);
         }
-    }
-
-    @Override
-    boolean sendPending(BooleanSupplier timeIsUp) {
-        failing.beforeCommit();
-        return true;
-    }
-
-    @Override
-    public void onIdle(Idleness idleness) {
-        failing.onIdle(idleness);
     }
 
     private void report(@Nullable Object[] row) {

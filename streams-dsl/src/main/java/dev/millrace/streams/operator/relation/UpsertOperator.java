@@ -2,13 +2,11 @@ package dev.millrace.streams.operator.relation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.millrace.streams.operator.Idleness;
 import dev.millrace.streams.operator.OperatorSetup;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.record.UnfitValueException;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the row of a record key. An unreadable record removes the row, and waits for its own replacement. */
@@ -22,14 +20,7 @@ final class UpsertOperator extends StatefulOperator {
     UpsertOperator(OperatorSetup setup, RelationStep.Upsert step) {
         super(setup, step);
         this.width = Objects.requireNonNullElse(step.width(), Integer.MAX_VALUE);
-        this.unreadable = step.width() == null ? null : new FailingRows(store, 0, context, this::report);
-    }
-
-    @Override
-    public void start() {
-        if (unreadable != null) {
-            unreadable.start();
-        }
+        this.unreadable = step.width() == null ? null : keepFailingRows(0, this::report);
     }
 
     @Override
@@ -56,20 +47,5 @@ final class UpsertOperator extends StatefulOperator {
 
     private void report(@Nullable Object[] keyAndReason) {
         onBadRow(keyAndReason, new UnfitValueException((String) requireNonNull(keyAndReason[1])));
-    }
-
-    @Override
-    boolean sendPending(BooleanSupplier timeIsUp) {
-        if (unreadable != null) {
-            unreadable.beforeCommit();
-        }
-        return true;
-    }
-
-    @Override
-    public void onIdle(Idleness idleness) {
-        if (unreadable != null) {
-            unreadable.onIdle(idleness);
-        }
     }
 }

@@ -139,19 +139,35 @@ public final class CommittedNumbers {
         return new EventClock(graceMs, policy.jumpMsMax(), timeMs, previousMs, closedMs);
     }
 
+    /** Returns whether a number with this tag is above 0. */
+    public boolean hasPositive(char tag) {
+        return numbers.entrySet().stream()
+                .anyMatch(each ->
+                        each.getKey().indexOf(tag) >= 0 && each.getValue().get() > 0);
+    }
+
     public String metadata(long timeMs) {
+        return metadata(timeMs, false);
+    }
+
+    /** @param awaitsPosition see {@link OffsetMetadata#awaitsPosition} */
+    public String metadata(long timeMs, boolean awaitsPosition) {
+        byte[] packedBytes = {};
         var values = new LinkedHashMap<String, Long>();
         numbers.forEach((name, number) -> values.put(name, number.get()));
         if (overflow == Overflow.PACK && values.size() > NUMBERS_MAX) {
             var packed = new HashMap<>(values);
             values.keySet().removeIf(CommittedNumbers::mayBePacked);
             packed.keySet().removeAll(values.keySet());
-            return OffsetMetadata.of(timeMs, values, PackedNumbers.pack(packed));
+            packedBytes = PackedNumbers.pack(packed);
         }
-        while (values.size() > NUMBERS_MAX) {
+        while (overflow != Overflow.PACK && values.size() > NUMBERS_MAX) {
             combineLargestGroup(values);
         }
-        return OffsetMetadata.of(timeMs, values);
+        if (awaitsPosition) {
+            values.put(OffsetMetadata.AWAITS_POSITION, 1L);
+        }
+        return OffsetMetadata.of(timeMs, values, packedBytes);
     }
 
     private void combineLargestGroup(Map<String, Long> values) {

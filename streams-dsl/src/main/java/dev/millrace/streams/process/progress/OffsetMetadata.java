@@ -24,6 +24,9 @@ public final class OffsetMetadata {
     private static final byte WITH_PACKED = 3;
     private static final long UNKNOWN = -1;
 
+    /** The name of a number that is present while the task has results left for the end of its step. */
+    static final String AWAITS_POSITION = "~";
+
     private OffsetMetadata() {}
 
     /** @param packed returns the number of a name; null before version 3 */
@@ -63,6 +66,11 @@ public final class OffsetMetadata {
     /** Returns the event time, or -1 if the metadata holds none. */
     public static long partitionTimeMs(@Nullable OffsetAndMetadata committed) {
         return read(committed).partitionTimeMs();
+    }
+
+    /** Returns whether the task holds results of the records before this offset until its step ends. */
+    public static boolean awaitsPosition(@Nullable OffsetAndMetadata committed) {
+        return numbers(committed).containsKey(AWAITS_POSITION);
     }
 
     static Map<String, Long> numbers(@Nullable OffsetAndMetadata committed) {

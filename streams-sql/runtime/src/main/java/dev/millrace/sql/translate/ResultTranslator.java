@@ -6,6 +6,7 @@ import dev.millrace.sql.plan.Column;
 import dev.millrace.sql.plan.QueryPlan;
 import dev.millrace.sql.plan.Table;
 import dev.millrace.sql.topic.RowFormat;
+import dev.millrace.streams.plan.PlanNode;
 import dev.millrace.streams.plan.RelationStep;
 import dev.millrace.streams.plan.Rows;
 import dev.millrace.streams.plan.Step;
@@ -76,8 +77,17 @@ final class ResultTranslator {
                                 result.changing(),
                                 needsRowIds(view) ? Mirror.TRANSACTION : null,
                                 replaces,
-                                empty))
+                                empty,
+                                result.changing() ? nearestState(rows.rows().node()) : null))
                 .then("INTO " + result.topic(), new Step.Sink(result.topic(), format.resultKeys(result), values));
+    }
+
+    /** Jobs have stored changes there, so the same plan must always lead to the same node. */
+    private static @Nullable PlanNode nearestState(PlanNode rows) {
+        return rows.lineage().stream()
+                .filter(node -> node.step() instanceof RelationStep.Stateful)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Appends the key with one form of each number. In another partition, the tombstone of 1.0 could follow the row of 1.00. */
