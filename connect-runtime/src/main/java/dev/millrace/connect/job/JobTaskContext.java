@@ -3,6 +3,7 @@ package dev.millrace.connect.job;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,15 @@ public interface JobTaskContext {
 
     /** Returns the settings of a client for the worker's schema registry: its address, and its login and TLS settings if it needs them. */
     Map<String, String> schemaRegistrySettings();
+
+    /**
+     * Declares the job's topics, and returns the origins of its input. Call it once. May wait for the brokers.
+     *
+     * @param config as for {@link #clientSettings}
+     * @return null if the worker has no positions, or if any client of the job has another address
+     */
+    @Nullable
+    JobOrigins origins(Map<?, ?> config, Set<String> inputs, Set<String> outputs);
 
     /** Returns the local files of {@link AbstractJobConnector#CODE}, in its order. */
     List<Path> code();

@@ -30,7 +30,8 @@ record JobFactory(
         JobState state,
         Function<List<String>, List<Path>> code,
         StartOrder order,
-        Admin admin) {
+        Admin admin,
+        PlannedWriters writers) {
 
     /** @param held receives the resources to close after the task */
     WorkerTask start(
@@ -53,7 +54,9 @@ record JobFactory(
                 config.jobClients(),
                 state,
                 config.schemaRegistrySettings(),
-                digests.isEmpty() ? List.of() : code.apply(digests)));
+                digests.isEmpty() ? List.of() : code.apply(digests),
+                writers.storage().positionsOf(owner.task().connector(), admin),
+                () -> writers.before(owner.task().connector(), order)));
         thread.onAbandon(task::abandon);
         boolean paused = task.setPaused(thread.pauseWanted());
         try {

@@ -129,7 +129,9 @@ public final class RunningWorker implements AutoCloseable {
         var stores = new ConnectorStorage(config, storage, clients, admin, plugins, secrets);
         this.offsetRequests = new OffsetRequests(storage, stores, plugins, secrets, new PluginCalls(config));
         this.jobState = new JobState(config.jobs(), this::restingJobs, clock);
-        var jobs = new JobFactory(config, clients, jobState, digests -> code().resolve(digests), startOrder(), admin);
+        var writers = new PlannedWriters(config.historyTopic(), clients, storage, admin, this::localDeployment);
+        var jobs = new JobFactory(
+                config, clients, jobState, digests -> code().resolve(digests), startOrder(), admin, writers);
         TaskFactory parts = new TaskFactory(
                 config, clusterId, plugins, leases, clients, admin, storage, committer, metrics, jobs, clock);
         this.group = config.group().enabled()

@@ -33,12 +33,14 @@ import org.apache.kafka.common.errors.AuthorizationException;
 /**
  * The application of a job of either API, not yet started.
  *
+ * @param config the complete one
  * @param close closes the application within a timeout
  * @param namesCauses whether the job's operators say why they drop a record
  * @param topology describes the job with the present names of its topics
  */
 record BuiltJob(
         StreamsApplication application,
+        Map<?, ?> config,
         Consumer<Duration> close,
         JobInspection inspection,
         boolean namesCauses,
@@ -119,6 +121,7 @@ record BuiltJob(
                 !application.topics().watermarkPlan().topics().isEmpty());
         return new BuiltJob(
                 application,
+                config,
                 application::close,
                 new JobInspection(
                         topics,

@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import dev.millrace.connect.access.MissingAclException;
 import dev.millrace.connect.job.AbstractJobTask;
+import dev.millrace.connect.job.JobOrigins;
 import dev.millrace.connect.job.JobPulse;
 import dev.millrace.connect.job.JobTaskContext;
 import dev.millrace.connect.plugin.ContextClassLoader;
 import dev.millrace.connect.worker.answer.JobFigures;
 import dev.millrace.pipeline.PipelineException;
 import dev.millrace.pipeline.code.JobClassLoader;
+import dev.millrace.pipeline.graph.JobTopics;
 import dev.millrace.pipeline.sql.SqlJob;
 import dev.millrace.rows.contract.problem.Code;
 import dev.millrace.rows.contract.problem.Problem;
@@ -18,6 +20,7 @@ import dev.millrace.streams.StreamsApplication;
 import dev.millrace.streams.disk.MemoryBudget;
 import dev.millrace.streams.errors.RecordFailedException;
 import dev.millrace.streams.errors.StreamsException;
+import dev.millrace.streams.runtime.HostedInput;
 import dev.millrace.streams.runtime.Hosting;
 import dev.millrace.streams.runtime.StreamThread;
 import java.io.IOException;
@@ -72,7 +75,7 @@ public final class JobTask extends AbstractJobTask {
             MemoryBudget memory = worker.stateMemory(
                     MemoryBudget.class,
                     bytes -> new MemoryBudget(bytes, Runtime.getRuntime().maxMemory()));
-            application.setHosting(new Hosting(memory, worker.instanceId()));
+            application.setHosting(new Hosting(memory, worker.instanceId(), inputOf(built, worker)));
             finite = JobConfig.hasFiniteInput(taskConfig);
             if (finite) {
                 application.expectEndOfInput();
@@ -84,6 +87,14 @@ public final class JobTask extends AbstractJobTask {
         } catch (PipelineException | StreamsException e) {
             throw new ConnectException(e.getMessage(), e);
         }
+    }
+
+    private static @Nullable HostedInput inputOf(BuiltJob built, JobTaskContext worker) {
+        JobTopics topics = built.inspection().topics();
+        JobOrigins origins = worker.origins(built.config(), topics.inputs(), topics.outputs());
+        return origins == null
+                ? null
+                : new HostedInput(origins.positions(), origins.mayFollowMirror(), origins::indirectTopics);
     }
 
     private StreamsApplication application() {

@@ -43,6 +43,7 @@ final class KafkaJobs {
         StreamsApplication application = streams.application();
         return new BuiltJob(
                 application,
+                config,
                 streams::close,
                 new JobInspection(
                         topics(description, application.stateOutline()),

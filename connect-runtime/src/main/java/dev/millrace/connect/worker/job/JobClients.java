@@ -94,12 +94,16 @@ public final class JobClients {
         return bootstrapServers;
     }
 
-    /** Returns the settings to add to a job's config: none if any client of the job has another address. */
-    Map<String, String> settings(Map<?, ?> job) {
-        boolean elsewhere = job.entrySet().stream()
+    /** Returns whether any client of a job has another address than the worker. */
+    boolean leadElsewhere(Map<?, ?> job) {
+        return job.entrySet().stream()
                 .filter(setting -> setting.getKey().toString().endsWith(BOOTSTRAP_SERVERS_CONFIG))
                 .anyMatch(address -> !covers(bootstrapServers, address.getValue()));
-        Map<String, String> added = new HashMap<>(elsewhere ? Map.of() : offered);
+    }
+
+    /** Returns the settings to add to a job's config: none if any client of the job has another address. */
+    Map<String, String> settings(Map<?, ?> job) {
+        Map<String, String> added = new HashMap<>(leadElsewhere(job) ? Map.of() : offered);
         added.keySet().removeIf(name -> job.containsKey(name) || job.containsKey(clientNames.get(name)));
         return added;
     }

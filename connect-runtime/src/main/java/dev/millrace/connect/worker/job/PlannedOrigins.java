@@ -1,0 +1,95 @@
+package dev.millrace.connect.worker.job;
+
+import dev.millrace.connect.deploy.ClaimRules;
+import dev.millrace.connect.job.JobOrigins;
+import dev.millrace.connect.worker.definition.ConnectorDefinition;
+import dev.millrace.rows.position.Positions;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the writers upstream of a job. Deployments tell which topics a connector writes, and each job posts the topics that it reads as a note,
+ * since only its code knows them. Any thread.
+ */
+public final class PlannedOrigins implements JobOrigins {
+    private static final String INPUTS = "inputs";
+
+    /**
+     * A mirror or another job of the workers.
+     *
+     * @param topics those that its pipeline has planned; a prefix ends with {@code *}
+     * @param notes returns its own notes
+     * @param isAwaited whether it has yet to claim its topics, and is going to
+     */
+    public record Writer(
+            boolean isMirror,
+            List<String> topics,
+            Supplier<Map<String, Positions.Note>> notes,
+            BooleanSupplier isAwaited) {
+        boolean writesOneOf(Set<String> read) {
+            return read.stream().anyMatch(topic -> ClaimRules.covers(topics, topic));
+        }
+    }
+
+    private final Positions positions;
+    private final Set<String> inputs;
+    private final Set<String> outputs;
+    private final List<Writer> writers;
+    private volatile @Nullable Set<String> indirectTopics;
+
+    /** Posts the job's inputs. */
+    public PlannedOrigins(Positions positions, Set<String> inputs, Set<String> outputs, List<Writer> writers) {
+        this.positions = positions;
+        this.inputs = inputs;
+        this.outputs = outputs;
+        this.writers = writers;
+        positions.post(INPUTS, String.join(",", inputs));
+    }
+
+    @Override
+    public Positions positions() {
+        return positions;
+    }
+
+    @Override
+    public boolean mayFollowMirror() {
+        return writers.stream().anyMatch(writer -> writer.writesOneOf(inputs))
+                || inputs.stream().anyMatch(topic -> positions.kindOf(topic) != Positions.Kind.PLAIN);
+    }
+
+    @Override
+    public Optional<Set<String>> indirectTopics() {
+        if (indirectTopics == null) {
+            indirectTopics = search(inputs, outputs, writers);
+        }
+        return Optional.ofNullable(indirectTopics);
+    }
+
+    /** Returns null while a claim is awaited. */
+    static @Nullable Set<String> search(Set<String> inputs, Set<String> outputs, List<Writer> writers) {
+        Set<String> found = new HashSet<>();
+        boolean awaits = false;
+        boolean mayHaveMirror = false;
+        for (boolean hasGrown = true; hasGrown; ) {
+            hasGrown = false;
+            for (Writer writer : writers) {
+                if (writer.writesOneOf(inputs) || writer.writesOneOf(found)) {
+                    awaits |= writer.isAwaited().getAsBoolean();
+                    Positions.Note note =
+                            writer.isMirror() ? null : writer.notes().get().get(INPUTS);
+                    mayHaveMirror |= note == null;
+                    hasGrown |= note != null && found.addAll(ConnectorDefinition.list(note.text()));
+                }
+            }
+        }
+        // Jobs in a loop would wait for each other.
+        return awaits && mayHaveMirror && Collections.disjoint(found, outputs) ? null : found;
+    }
+}

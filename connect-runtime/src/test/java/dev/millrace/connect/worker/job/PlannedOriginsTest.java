@@ -1,0 +1,46 @@
+package dev.millrace.connect.worker.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.rows.position.Positions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A job reads the topic "in", and writes "out". */
+class PlannedOriginsTest {
+    private static PlannedOrigins.Writer mirror(String topics, boolean isAwaited) {
+        return new PlannedOrigins.Writer(true, List.of(topics), Map::of, () -> isAwaited);
+    }
+
+    /** @param inputs null for a job that has not started */
+    private static PlannedOrigins.Writer job(String inputs, String output, boolean isAwaited) {
+        return new PlannedOrigins.Writer(
+                false,
+                List.of(output),
+                () -> inputs == null ? Map.of() : Map.of("inputs", new Positions.Note(0, inputs)),
+                () -> isAwaited);
+    }
+
+    private static Set<String> search(PlannedOrigins.Writer... writers) {
+        return PlannedOrigins.search(Set.of("in"), Set.of("out"), List.of(writers));
+    }
+
+    @Test
+    void a_job_waits_for_the_claims_of_its_mirrors_and_of_the_jobs_between() {
+        assertThat(search(mirror("i*", true))).isNull();
+        assertThat(search(job(null, "in", true))).isNull();
+        assertThat(search(mirror("shop.*", false), job("shop.a,events", "in", true)))
+                .isNull();
+        assertThat(search(mirror("shop.*", false), job("shop.a,events", "in", false)))
+                .containsOnly("shop.a", "events");
+    }
+
+    @Test
+    void it_waits_neither_for_other_mirrors_nor_for_plain_jobs_nor_in_a_loop() {
+        assertThat(search(mirror("shop.*", true), job("events", "in", true))).containsOnly("events");
+        assertThat(search(mirror("shop.*", false), job("shop.a,out", "in", true)))
+                .contains("out");
+    }
+}
