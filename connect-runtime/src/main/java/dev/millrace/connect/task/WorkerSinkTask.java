@@ -364,7 +364,7 @@ public final class WorkerSinkTask implements WorkerTask, ConsumerRebalanceListen
             } finally {
                 context.setStep(null);
             }
-            boolean repeats = steps.onWritten(step);
+            boolean repeats = steps.onWritten(step, clock.nowMs());
             rewind();
             step = repeats ? steps.step() : null;
         }

@@ -72,6 +72,10 @@ public final class SinkSteps {
     /** Whether the writer may hold records of no step. An empty batch has them written. */
     private boolean needsFlush;
 
+    /** The ends of the plain topics after a step that has paused them, and the time that they get to reach those. */
+    private Map<TopicPartition, Long> plainEnds = Map.of();
+
+    private long plainUntilMs;
     private boolean hasMore;
     private long openedMs;
     private long silentSinceMs = Long.MAX_VALUE;
@@ -146,7 +150,9 @@ public final class SinkSteps {
             ConsumerRecords<byte[], byte[]> released = whole.step(plain);
             released.partitions().forEach(partition -> batch.put(partition, released.records(partition)));
         }
-        if (ends.isEmpty() && (hasNews || !polled.isEmpty()) && !topics.isEmpty()) {
+        if (isTurnOfPlainTopics(nowMs)) {
+            version = null;
+        } else if (ends.isEmpty() && (hasNews || !polled.isEmpty()) && !topics.isEmpty()) {
             chooseEnds();
         }
         boolean isDue = !ends.isEmpty() && release(batch);
@@ -201,6 +207,13 @@ public final class SinkSteps {
             warnings = held;
         }
         return true;
+    }
+
+    /** Under heavy traffic, one large step would follow another, and leave no time for the other topics. */
+    private boolean isTurnOfPlainTopics(long nowMs) {
+        return nowMs < plainUntilMs
+                && whole.plainPartitions().stream()
+                        .anyMatch(partition -> whole.input.position(partition) < plainEnds.getOrDefault(partition, 0L));
     }
 
     private void chooseEnds() {
@@ -272,7 +285,7 @@ public final class SinkSteps {
     }
 
     /** Does what the writer has asked for in a batch of the step. Returns whether it is to get the same batch again. */
-    public boolean onWritten(OpenStep written) {
+    public boolean onWritten(OpenStep written, long nowMs) {
         if (written.wantsSplit) {
             Map<TopicPartition, Long> kept = ends;
             abandon();
@@ -294,6 +307,10 @@ public final class SinkSteps {
             if (repeated.isEmpty()) {
                 finish();
             }
+        }
+        if (step == null && written.batches > 1 && written.hasPlainInput()) {
+            plainEnds = Objects.requireNonNullElse(whole.input.highWatermarks(whole.plainPartitions()), Map.of());
+            plainUntilMs = nowMs + Math.min(nowMs - openedMs, PAUSE_MS_MAX);
         }
         hold.accept(step == null ? Set.of() : whole.plainPartitions());
         return false;

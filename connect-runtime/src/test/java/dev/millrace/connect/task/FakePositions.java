@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** The positions of a sink, which a test sets. All topics are plain at first. */
-final class FakePositions implements Positions {
-    Kind kind = Kind.PLAIN;
-    Map<TopicPartition, Long> ends = Map.of();
-    Map<TopicPartition, Long> loaded = Map.of();
-    Map<String, Set<String>> heldBack = Map.of();
-    boolean keepsOldPositions = true;
+/** The positions of a sink, which a test sets. All topics are plain at first, and the topic "plain" stays so. */
+public final class FakePositions implements Positions {
+    public Kind kind = Kind.PLAIN;
+    public Map<TopicPartition, Long> ends = Map.of();
+    public Map<TopicPartition, Long> loaded = Map.of();
+    public Map<String, Set<String>> heldBack = Map.of();
+    public boolean keepsOldPositions = true;
 
     @Override
     public void sync() {}
@@ -28,7 +28,7 @@ final class FakePositions implements Positions {
 
     @Override
     public Kind kindOf(String topic) {
-        return kind;
+        return topic.equals("plain") ? Kind.PLAIN : kind;
     }
 
     @Override

@@ -67,6 +67,17 @@ class DivisionTest {
     }
 
     @Test
+    void a_database_gets_the_results_over_a_mirror_from_one_task() throws IOException {
+        Pipeline pipeline = expand("""
+                sources: {orders: {path: a.csv, mirror: true}}
+                jobs: {sum: {sql: "SELECT count(*) AS n FROM orders"}}
+                sinks: {out: {SERVER, from: sum}}
+                """);
+
+        assertThat(tasks(pipeline, "out")).isEqualTo(1);
+    }
+
+    @Test
     void the_tables_of_a_database_are_shared_and_get_partitions() throws IOException {
         Pipeline pipeline = expand("sources: {shop: {SERVER}}\nsinks: {out: {path: out}}");
 

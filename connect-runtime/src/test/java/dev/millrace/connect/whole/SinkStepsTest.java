@@ -1,0 +1,163 @@
+package dev.millrace.connect.whole;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.millrace.connect.mirror.Blocks;
+import dev.millrace.connect.task.FakePositions;
+import dev.millrace.rows.contract.problem.Code;
+import dev.millrace.rows.contract.problem.Problem;
+import dev.millrace.rows.contract.problem.WarningListener;
+import dev.millrace.rows.position.Positions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+
+/** A sink over a stepped and a plain topic. MirrorSinkTaskTest has the steps of a whole task. */
+class SinkStepsTest implements WholeTransactions.Input {
+    private static final TopicPartition STEPPED = new TopicPartition("stepped", 0);
+    private static final TopicPartition PLAIN = new TopicPartition("plain", 0);
+    private static final int POLL_RECORDS = 500;
+
+    private final Map<TopicPartition, Long> written = new HashMap<>(Map.of(STEPPED, 0L, PLAIN, 0L));
+    private final Map<TopicPartition, Long> read = new HashMap<>(written);
+    private final Map<TopicPartition, Long> delivered = new HashMap<>(written);
+    private final FakePositions positions = new FakePositions();
+    private final HeldMemory memory = new HeldMemory(40_000_000);
+    private final WholeTransactions whole = new WholeTransactions(this, memory);
+    private Set<TopicPartition> paused = Set.of();
+    private final SinkSteps steps = new SinkSteps(whole, positions, new Blocks(), this::seek, held -> paused = held);
+    private long nowMs;
+
+    SinkStepsTest() {
+        positions.kind = Positions.Kind.STEPPED;
+        whole.onAssigned(written.keySet());
+    }
+
+    private void run(int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            var batch = steps.next(steps.hasMore() ? ConsumerRecords.empty() : poll(), ++nowMs);
+            if (batch == null) {
+                continue;
+            }
+            for (var record : batch) {
+                assertThat(record.offset() + 1)
+                        .isEqualTo(delivered.merge(steps.step() == null ? PLAIN : STEPPED, 1L, Long::sum));
+            }
+            Optional.ofNullable(steps.step()).ifPresent(step -> steps.onWritten(step, nowMs));
+        }
+    }
+
+    private ConsumerRecords<byte[], byte[]> poll() {
+        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> polled = new HashMap<>();
+        written.forEach((partition, end) -> {
+            long from = read.get(partition);
+            long to = Math.min(end, from + POLL_RECORDS);
+            if (from < to && !paused.contains(partition)) {
+                polled.put(
+                        partition,
+                        LongStream.range(from, to)
+                                .mapToObj(offset ->
+                                        new ConsumerRecord<byte[], byte[]>(partition.topic(), 0, offset, null, null))
+                                .toList());
+                read.put(partition, to);
+            }
+        });
+        return new ConsumerRecords<>(polled, Map.of());
+    }
+
+    @Test
+    void records_beyond_the_position_stay_in_their_topic_if_they_are_many() {
+        written.put(STEPPED, 30_000L);
+        run(100);
+        assertThat(whole.stepped.get(STEPPED).bytes).isLessThan(memory.aheadBytesMax());
+
+        positions.ends = Map.of(STEPPED, 29_999L);
+        run(100);
+
+        assertThat(delivered).containsEntry(STEPPED, 29_999L);
+    }
+
+    @Test
+    void a_plain_topic_waits_during_a_large_step_and_catches_up_before_the_next() {
+        written.put(STEPPED, 100_000L);
+        positions.ends = Map.of(STEPPED, 20_000L);
+        run(10);
+        written.put(PLAIN, 8_000L);
+        positions.ends = Map.of(STEPPED, 100_000L);
+        run(10);
+        assertThat(delivered).containsEntry(PLAIN, 0L);
+
+        run(60);
+
+        assertThat(delivered).containsEntry(PLAIN, 8_000L);
+        assertThat(delivered.get(STEPPED)).isStrictlyBetween(20_000L, 100_000L);
+    }
+
+    @Test
+    void a_job_that_holds_a_table_back_has_a_warning_until_it_runs_again() {
+        List<Code> shown = new ArrayList<>();
+        WarningListener.OF_THREAD.set(new WarningListener() {
+            @Override
+            public void onRaised(Problem warning, Logger log) {
+                shown.add(warning.code());
+            }
+
+            @Override
+            public void onWithdrawn(Problem warning) {
+                shown.remove(warning.code());
+            }
+        });
+        written.put(STEPPED, 1L);
+        positions.heldBack = Map.of("sums", Set.of(STEPPED.topic()));
+        run(3);
+        assertThat(shown).containsExactly(Code.HELD_BACK);
+
+        positions.heldBack = Map.of();
+        run(1);
+
+        assertThat(shown).isEmpty();
+    }
+
+    @AfterEach
+    void forgetListener() {
+        WarningListener.OF_THREAD.remove();
+    }
+
+    @Override
+    public long position(TopicPartition partition) {
+        return read.get(partition);
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long offset) {
+        read.put(partition, offset);
+    }
+
+    @Override
+    public boolean isPaused(TopicPartition partition) {
+        return false;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> highWatermarks(Set<TopicPartition> partitions) {
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, written::get));
+    }
+
+    @Override
+    public long read(
+            TopicPartition partition, long offset, long end, Consumer<ConsumerRecord<byte[], byte[]>> records) {
+        throw new AssertionError("no row is refused");
+    }
+}
