@@ -4,6 +4,7 @@ import dev.millrace.connect.worker.client.BoundedReader;
 import dev.millrace.connect.worker.storage.ClusterAdmin;
 import dev.millrace.connect.worker.storage.Futures;
 import dev.millrace.pipeline.graph.Subscriber;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -56,9 +58,14 @@ public final class Backlog {
      * @param assigned whether the group has members with partitions
      * @param positions the next offset of each partition that the group has to read
      * @param ends the ends of the same partitions, including open transactions
+     * @param holdsResults whether a job has committed input whose results it sends only at the end of its step
      */
     record Snapshot(
-            int members, boolean assigned, Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {}
+            int members,
+            boolean assigned,
+            Map<TopicPartition, Long> positions,
+            Map<TopicPartition, Long> ends,
+            boolean holdsResults) {}
 
     /** Returns the names of the cluster's topics. */
     public Set<String> topics() {
@@ -83,7 +90,7 @@ public final class Backlog {
         Set<TopicPartition> partitions = new HashSet<>();
         members.forEach(member -> partitions.addAll(member.assignment().topicPartitions()));
         boolean assigned = !partitions.isEmpty();
-        Map<TopicPartition, Long> offsets = description == null ? Map.of() : cluster.committed(part.group());
+        Map<TopicPartition, OffsetAndMetadata> offsets = description == null ? Map.of() : cluster.commits(part.group());
         if (part.isJob() && description != null) {
             // A rebalance may hide some of its partitions.
             // A topic that a stable group does not read belongs to an earlier topology.
@@ -108,7 +115,9 @@ public final class Backlog {
                             Objects.requireNonNull(starts.get(partition)),
                             Objects.requireNonNull(ends.get(partition))));
         }
-        return new Snapshot(members.size(), assigned, positions, ends);
+        boolean holdsResults =
+                part.isJob() && partitions.stream().map(offsets::get).anyMatch(OffsetMetadata::awaitsPosition);
+        return new Snapshot(members.size(), assigned, positions, ends, holdsResults);
     }
 
     /** Returns the ends of a part's input; null until its group has partitions, and while the cluster does not answer. */
@@ -122,7 +131,7 @@ public final class Backlog {
         Snapshot now = look(part);
         return now != null
                 && now.positions().keySet().containsAll(ends.keySet())
-                && isEmpty(new Snapshot(now.members(), now.assigned(), now.positions(), ends));
+                && isEmpty(new Snapshot(now.members(), now.assigned(), now.positions(), ends, now.holdsResults()));
     }
 
     private @Nullable Snapshot look(Subscriber part) {
@@ -135,8 +144,8 @@ public final class Backlog {
     }
 
     /** Returns the start of the log when nothing is committed, or when the committed offset has expired. */
-    private static long position(@Nullable Long committed, long start, long end) {
-        return committed == null || committed < start || committed > end ? start : committed;
+    private static long position(@Nullable OffsetAndMetadata committed, long start, long end) {
+        return committed == null || committed.offset() < start || committed.offset() > end ? start : committed.offset();
     }
 
     /** Returns whether a topic is compacted; also true if the cluster does not tell. */
@@ -146,6 +155,9 @@ public final class Backlog {
 
     /** Returns whether no records are left between the group's positions and the ends. Transaction markers don't count. */
     boolean isEmpty(Snapshot snapshot) {
+        if (snapshot.holdsResults()) {
+            return false;
+        }
         Map<TopicPartition, Long> behind = new HashMap<>(snapshot.positions());
         behind.entrySet().removeIf(at -> at.getValue() >= snapshot.ends().getOrDefault(at.getKey(), 0L));
         Map<TopicPartition, Long> ends = new HashMap<>(snapshot.ends());

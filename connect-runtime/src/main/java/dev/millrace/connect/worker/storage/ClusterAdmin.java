@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -221,9 +222,16 @@ public record ClusterAdmin(Admin client, Duration timeout) {
 
     /** Returns the committed offsets of a group; none if it does not exist. */
     public Map<TopicPartition, Long> committed(String group) {
+        return numbers(commits(group), OffsetAndMetadata::offset);
+    }
+
+    /** Returns the same offsets with their metadata. */
+    public Map<TopicPartition, OffsetAndMetadata> commits(String group) {
         var answer = client.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         var found = find(answer, "read the offsets of group " + group, GroupIdNotFoundException.class);
-        return numbers(found.orElse(Map.of()), OffsetAndMetadata::offset);
+        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(found.orElse(Map.of()));
+        commits.values().removeIf(Objects::isNull);
+        return commits;
     }
 
     /** Returns the topics in which a group has committed offsets. */

@@ -13,6 +13,7 @@ import dev.millrace.pipeline.operate.OperationContext;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.LogStatus.Phase;
 import dev.millrace.rows.contract.end.SettingRole;
+import dev.millrace.streams.process.progress.OffsetMetadata;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -131,7 +132,9 @@ final class Transit {
             var committed = committed(job);
             // A group has no offsets for a global table.
             input.mark(partition -> committed.isEmpty() || committed.containsKey(partition));
-            return input.isPassed(committed)
+            boolean holdsResults = worker.cluster().commits(Objects.requireNonNull(job.group())).values().stream()
+                    .anyMatch(OffsetMetadata::awaitsPosition);
+            return input.isPassed(committed) && !holdsResults
                     ? null
                     : job.connector() + " is " + standstill
                             + ", and has records yet to read: let it catch up, then verify again";
