@@ -45,7 +45,11 @@ public final class LogRelay {
     /** The topics whose digests are cleared. */
     private final Set<String> changing = new HashSet<>();
 
+    /** The topics that a cancelled round has changed in part, and that no later one has finished. */
+    private final Set<String> abandoned = new HashSet<>();
+
     private @Nullable Round round;
+    private List<String> roundTopics = List.of();
 
     /** While a comparison runs between the changes, the offset to store at its end. */
     private SourceEvent.@Nullable Offset aside;
@@ -73,11 +77,17 @@ public final class LogRelay {
         return hasCaughtUp;
     }
 
-    public MirrorPositions.Standing standing() {
+    /** @param topics returns those of the tables that the source still has */
+    public MirrorPositions.Standing standing(Supplier<List<String>> topics) {
+        if (!abandoned.isEmpty()) {
+            abandoned.retainAll(topics.get());
+        }
+        Set<String> unfinished = new HashSet<>(abandoned);
+        if (round != null) {
+            unfinished.addAll(round.changedTopics());
+        }
         return new MirrorPositions.Standing(
-                !isInTransaction && (isConsistent || !isAheadOfLog),
-                isConsistent,
-                round == null ? Set.of() : round.changedTopics());
+                !isInTransaction && (isConsistent || !isAheadOfLog), isConsistent, unfinished);
     }
 
     /** Returns the number of rows that wait for their comparison. */
@@ -169,6 +179,8 @@ public final class LogRelay {
         } else if (event instanceof SourceEvent.Read read) {
             afterCommit(read.topics().get(0), () -> beginRound(read));
         } else if (event instanceof SourceEvent.Cancel) {
+            abandoned.addAll(round == null ? Set.of() : round.changedTopics());
+            roundTopics = List.of();
             endRound();
         } else if (event instanceof SourceEvent.Consistent) {
             isConsistent = true;
@@ -202,6 +214,7 @@ public final class LogRelay {
 
     private void beginRound(SourceEvent.Read read) {
         round = new Round(read.kind(), ports.readings(), offsets, records, out);
+        roundTopics = read.topics();
         round.listen(this::isNews);
         if (read.kind() == SourceEvent.Read.Kind.AMID_CHANGES) {
             round.include(read.topics());
@@ -209,6 +222,7 @@ public final class LogRelay {
     }
 
     private void endRound() {
+        roundTopics.forEach(abandoned::remove);
         round = null;
         aside = null;
         groupSteps = 0;

@@ -96,7 +96,7 @@ public final class WorkerMirrorTask implements WorkerTask {
     }
 
     private Standing standing() {
-        return relay != null ? relay.standing() : isEqual ? Standing.EQUAL : standingAtEnd;
+        return relay != null ? relay.standing(ports.source()::topics) : isEqual ? Standing.EQUAL : standingAtEnd;
     }
 
     private void showIdle(boolean isIdle) {

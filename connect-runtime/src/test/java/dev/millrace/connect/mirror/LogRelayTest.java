@@ -103,6 +103,24 @@ class LogRelayTest {
     }
 
     @Test
+    void a_table_whose_reading_was_cancelled_is_unfinished_until_the_next_one_ends() {
+        take(READ, row(1, "a"), CANCEL);
+        assertThat(relay.standing(() -> TOPICS).unfinishedTopics()).containsExactly("t");
+
+        take(READ, row(1, "a"), row(2, "b"), COMPARE, COMMIT);
+        assertThat(relay.standing(() -> TOPICS).unfinishedTopics()).isEmpty();
+    }
+
+    @Test
+    void a_loaded_table_is_no_true_state_until_the_log_has_passed_it() {
+        take(READ, row(1, "a"), COMPARE, COMMIT);
+        assertThat(relay.standing(() -> TOPICS).isWhole()).isFalse();
+
+        take(new SourceEvent.Consistent());
+        assertThat(relay.standing(() -> TOPICS).isWhole()).isTrue();
+    }
+
+    @Test
     void only_a_delivered_row_is_deleted_also_after_a_restart() {
         take(READ, row(1, 1), row(2, 0), row(3, 0), COMPARE);
         relay = newRelay(true);
