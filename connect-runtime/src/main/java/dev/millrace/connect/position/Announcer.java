@@ -24,6 +24,9 @@ public final class Announcer {
 
     private @Nullable Announcement lastMade;
 
+    /** This task's last list of all ends, until it is read back. It will replace the stored base. */
+    private @Nullable Map<String, List<Long>> unreadBase;
+
     public Announcer(PositionImage image, String connector, boolean isMirror) {
         this.image = image;
         this.connector = connector;
@@ -65,8 +68,10 @@ public final class Announcer {
         TopicEnds.advance(ends, claimed);
         WriterHistory stored = image.writer(connector);
         Map<String, List<Long>> changed = new TopicEnds(stored.announced.base(), Map.of()).differing(ends);
+        unreadBase = stored.announced.base().equals(unreadBase) ? null : unreadBase;
         // This limit makes the records smallest in sum, if each changes one more topic.
-        boolean listsAll = stored.base == null || (long) changed.size() * changed.size() > ends.size();
+        boolean listsAll =
+                stored.base == null || unreadBase != null || (long) changed.size() * changed.size() > ends.size();
         var made = new Announcement(
                 stored.generation,
                 listsAll ? null : stored.base,
@@ -78,6 +83,7 @@ public final class Announcer {
                 && stored.announced.differing(ends).isEmpty();
         boolean isNew = !isStored && !made.equals(lastMade);
         lastMade = made;
+        unreadBase = isNew && listsAll ? made.ends() : unreadBase;
         return isNew ? Optional.of(made) : Optional.empty();
     }
 }

@@ -47,10 +47,10 @@ public final class PositionChoice {
         return writer.isMirror() && writer.states.isEmpty() ? Positions.Kind.LOADING : Positions.Kind.STEPPED;
     }
 
-    /** A job that reads its own output must not wait for itself. */
+    /** A job must wait neither for its own output, nor for an instance that takes no steps. */
     private @Nullable WriterHistory writerOf(String topic) {
         WriterHistory writer = image.writerOf(topic);
-        return writer == null || writer.name.equals(reader) ? null : writer;
+        return writer == null || writer.name.equals(reader) || !image.deployed.knowsPositions(reader) ? null : writer;
     }
 
     private Map<WriterHistory, List<String>> byWriter(Set<String> topics) {
@@ -201,8 +201,7 @@ public final class PositionChoice {
             WriterHistory writer = writerOf(end.getKey().topic());
             if (writer == null
                     || writer.at(position.number()) == null
-                    || end.getValue()
-                            < writer.states.firstEntry().getValue().ends().of(end.getKey())
+                    || end.getValue() < writer.oldest.of(end.getKey())
                     || end.getValue() > writer.announced.of(end.getKey())) {
                 return false;
             }

@@ -5,6 +5,7 @@ import dev.millrace.connect.position.PositionRecord.Claim;
 import dev.millrace.connect.position.PositionRecord.Lineage;
 import dev.millrace.rows.position.Positions;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,11 +22,14 @@ public final class PositionImage {
         /** Returns whether the connector exists, and is still a mirror, or still none. */
         boolean exists(String connector, boolean isMirror);
 
+        /** Returns false while one of its tasks runs on a worker without positions, as in a rolling upgrade. */
+        boolean knowsPositions(String connector);
+
         /** Returns whether it is failed, paused or stopped. */
         boolean isHalted(String connector);
     }
 
-    private final Deployed deployed;
+    final Deployed deployed;
     private final Map<String, WriterHistory> writers = new HashMap<>();
     private final Map<String, Set<WriterHistory>> claimants = new HashMap<>();
     private long lastOffset = -1;
@@ -62,12 +66,33 @@ public final class PositionImage {
         claimants.values().removeIf(Set::isEmpty);
     }
 
-    public boolean hasClaim(String connector) {
+    /** Returns whether a connector has yet to claim its topics, and will. */
+    public boolean lacksClaim(String connector) {
+        return !hasClaim(connector) && deployed.knowsPositions(connector);
+    }
+
+    /** Returns the claims that void all positions of these topics' writers, by connector. */
+    public Map<String, Claim> claimsThatVoid(Set<String> topics) {
+        Map<String, Claim> claims = new HashMap<>();
+        writers.forEach((name, writer) -> {
+            Claim claim = writer.claim;
+            if (claim != null && !Collections.disjoint(claim.topics(), topics)) {
+                claims.put(name, new Claim(writer.generation + 1, claim.mirror(), claim.topics()));
+            }
+        });
+        return claims;
+    }
+
+    private boolean hasClaim(String connector) {
         return isDeployed(writer(connector));
     }
 
     public boolean hasPosition(String connector) {
         return !writer(connector).states.isEmpty();
+    }
+
+    public boolean hasNote(String connector, String name) {
+        return writer(connector).notes.containsKey(name);
     }
 
     public Map<String, Positions.Note> notesOf(String connector) {
@@ -90,7 +115,9 @@ public final class PositionImage {
     }
 
     private boolean isDeployed(WriterHistory writer) {
-        return writer.claim != null && deployed.exists(writer.name, writer.isMirror());
+        return writer.claim != null
+                && deployed.exists(writer.name, writer.isMirror())
+                && deployed.knowsPositions(writer.name);
     }
 
     /** Returns null for a topic without a writer, and for one with several, whose records no offset divides. */

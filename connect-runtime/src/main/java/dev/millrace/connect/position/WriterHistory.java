@@ -42,6 +42,9 @@ final class WriterHistory {
 
     TopicEnds loaded = TopicEnds.NONE;
 
+    /** The ends of the oldest position that still holds. A job may have replaced that state by a later one of the same number. */
+    TopicEnds oldest = TopicEnds.NONE;
+
     /** The offset of the last announcement with all ends. */
     @Nullable
     Long base;
@@ -108,6 +111,7 @@ final class WriterHistory {
             return;
         }
         long number = record.input() == null ? offset : record.input().number();
+        oldest = states.isEmpty() ? ends : oldest;
         states.tailMap(number).clear();
         states.put(number, new State(ends, record.input(), timeMs));
         forgetBefore(timeMs - AGE_MS_MAX);
@@ -120,6 +124,7 @@ final class WriterHistory {
         while (states.size() > 1
                 && states.higherEntry(states.firstKey()).getValue().timeMs() < timeMs) {
             states.pollFirstEntry();
+            oldest = states.firstEntry().getValue().ends();
         }
     }
 

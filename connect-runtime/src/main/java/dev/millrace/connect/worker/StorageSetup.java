@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.errors.RetriableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,7 @@ final class StorageSetup {
         String sharedTopic = partitions.containsKey(activityTopic) ? activityTopic : null;
         var activities = new ActivityStore(sharedTopic);
         var peers = new PeerCalls(sharedTopic, config.workerId());
-        var positions = new PositionStore(positionTopic, plan, statuses);
+        var positions = new PositionStore(positionTopic, plan, statuses, config.hasGroup() ? config.workerId() : null);
         var log = new StorageLog(
                 clients.storageConsumer(),
                 clients.storageProducer(),
@@ -75,11 +76,13 @@ final class StorageSetup {
                         peers.before(activities)));
         try {
             log.start(partitions);
+            if (partitions.containsKey(positionTopic)) {
+                positions.start(log);
+            }
         } catch (RuntimeException e) {
             log.close();
             throw e;
         }
-        positions.start(log);
         return new WorkerStorage(
                 log,
                 plan,
@@ -111,7 +114,11 @@ final class StorageSetup {
         try {
             var topic =
                     new StorageTopic(name, 1, config.statusTopic().replicationFactor(), ActivityStore.TOPIC_SETTINGS);
-            return Map.of(name, topics.ensure(topic));
+            int partitions = topics.ensure(topic);
+            topics.requireAccess(name);
+            return Map.of(name, partitions);
+        } catch (RetriableException e) {
+            throw e; // An outage must not leave this worker without a topic that the others have.
         } catch (ConnectException e) {
             LOG.warn("{}; create the compacted topic and restart: topic={} error={}", loss, name, e.getMessage());
             return Map.of();

@@ -397,7 +397,7 @@ public final class WorkerConfig {
     }
 
     /** Returns the name of the topic in which mirrors and jobs announce their positions. */
-    String positionTopic() {
+    public String positionTopic() {
         return statusTopic().name() + "-positions";
     }
 

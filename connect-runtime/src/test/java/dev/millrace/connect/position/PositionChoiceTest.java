@@ -175,6 +175,48 @@ class PositionChoiceTest {
         assertThat(newest("t1", "t2", "t3")).containsExactly(1L, 1L, 0L);
     }
 
+    @Test
+    void a_change_is_never_relative_to_a_list_that_is_about_to_be_replaced() {
+        var first = shop.announcer.announce(Map.of(first("orders"), 1L), false, null);
+        var second = shop.announcer.announce(Map.of(first("orders"), 2L), false, null);
+        shop.write(first.orElseThrow());
+        var third = shop.announcer.announce(Map.of(first("orders"), 3L), false, null);
+        shop.write(second.orElseThrow());
+        shop.write(third.orElseThrow());
+
+        assertThat(newest("orders")).containsExactly(3L);
+    }
+
+    @Test
+    void a_position_holds_while_its_job_adds_the_results_of_events() {
+        load();
+        Position chosen = sink.newest(Set.of("totals"));
+        totals.write(totals.announcer
+                .announce(Map.of(first("totals"), 9L), false, totals.choice.lineageOf(totals.at))
+                .orElseThrow());
+
+        assertThat(sink.holds(chosen)).isTrue();
+        assertThat(newest("totals")).containsExactly(9L);
+    }
+
+    @Test
+    void no_sink_waits_for_the_old_end_of_a_renewed_topic() {
+        load();
+        totals.write(log.image.claimsThatVoid(Set.of("totals")).get("totals"));
+
+        assertThat(newest("orders", "totals")).containsExactly(1L, 0L);
+    }
+
+    @Test
+    void nobody_waits_for_a_job_with_an_instance_of_an_earlier_release() {
+        load();
+        log.onOldWorkers.add("totals");
+
+        assertThat(sink.kindOf("totals")).isEqualTo(Kind.PLAIN);
+        assertThat(totals.choice.kindOf("orders")).isEqualTo(Kind.PLAIN);
+        assertThat(log.image.lacksClaim("totals")).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {2, 7, 40, 300})
     void jobs_of_any_speeds_keep_meeting_at_states_that_agree(int slowness) {

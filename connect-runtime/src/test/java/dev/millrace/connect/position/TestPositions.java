@@ -20,6 +20,7 @@ final class TestPositions implements PositionImage.Deployed {
     }
 
     final Set<String> halted = new HashSet<>();
+    final Set<String> onOldWorkers = new HashSet<>();
     final Set<String> deleted = new HashSet<>();
     final Map<TopicPartition, Long> ends = new HashMap<>();
     final List<Stored> records = new ArrayList<>();
@@ -92,6 +93,11 @@ final class TestPositions implements PositionImage.Deployed {
     @Override
     public boolean exists(String connector, boolean isMirror) {
         return !deleted.contains(connector);
+    }
+
+    @Override
+    public boolean knowsPositions(String connector) {
+        return !onOldWorkers.contains(connector);
     }
 
     @Override

@@ -75,6 +75,7 @@ public final class PipelineRights {
         for (StorageTopic topic : List.of(worker.configTopic(), worker.offsetTopic(), worker.statusTopic())) {
             addStorage(rights, RUN, topic.name());
         }
+        addStorage(rights, RUN, worker.positionTopic());
         plan.graph().errors().deadLetterTopics().forEach(topic -> rights.add(RUN, literal(TOPIC, topic), READ));
         return rights;
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -136,15 +137,23 @@ public record ClusterAdmin(Admin client, Duration timeout) {
         return partitionsOf(describe(topics).values());
     }
 
-    /** Returns the partitions of those topics that exist, and that the login may see. */
+    /** Returns the topics that the login may describe, whether they exist or not. */
+    Set<String> describable(Set<String> topics) {
+        Set<String> allowed = new HashSet<>(topics);
+        client.describeTopics(topics).topicNameValues().forEach((topic, answer) -> {
+            var isRefused =
+                    answer.toCompletionStage().handle((found, error) -> error instanceof TopicAuthorizationException);
+            if (get(isRefused.toCompletableFuture(), "describe topic " + topic)) {
+                allowed.remove(topic);
+            }
+        });
+        return allowed;
+    }
+
+    /** Returns the partitions of those topics that exist. */
     List<TopicPartition> existingPartitions(Set<String> topics) {
         return partitionsOf(client.describeTopics(topics).topicNameValues().values().stream()
-                .flatMap(answer -> find(
-                        answer,
-                        "describe topics",
-                        UnknownTopicOrPartitionException.class,
-                        TopicAuthorizationException.class)
-                        .stream())
+                .flatMap(answer -> find(answer, "describe topics", UnknownTopicOrPartitionException.class).stream())
                 .toList());
     }
 

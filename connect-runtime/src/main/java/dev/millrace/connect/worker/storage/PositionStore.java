@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +40,12 @@ public final class PositionStore implements StorageLog.Reader {
     private static final String CHANGED_ENDS = "changed-ends";
     private static final String NOTE = "note:";
 
+    /** Stands in for the connector in the notes by which the workers of a group say that they have positions. */
+    private static final String WORKERS = "";
+
     private record Key(String connector, String kind) {}
 
-    private record Connectors(PlanStore plan, StatusStore statuses) implements PositionImage.Deployed {
+    private final class Connectors implements PositionImage.Deployed {
         @Override
         public boolean exists(String connector, boolean isMirror) {
             ConnectorPlan planned = plan.image().connector(connector);
@@ -57,6 +61,18 @@ public final class PositionStore implements StorageLog.Reader {
                     || planned.tasks().stream().map(WorkId::of).anyMatch(this::hasFailed);
         }
 
+        @Override
+        public boolean knowsPositions(String connector) {
+            ConnectorPlan planned = workerId == null ? null : plan.image().connector(connector);
+            return planned == null
+                    || planned.tasks().stream().allMatch(task -> {
+                        StatusStore.Status status = statuses.of(WorkId.of(task));
+                        return status == null
+                                || status.state() != RunState.RUNNING
+                                || image.hasNote(WORKERS, status.workerId());
+                    });
+        }
+
         private boolean hasFailed(WorkId id) {
             StatusStore.Status status = statuses.of(id);
             return status != null && status.state() == RunState.FAILED;
@@ -65,17 +81,37 @@ public final class PositionStore implements StorageLog.Reader {
 
     final String topic;
     final PositionImage image;
+    private final PlanStore plan;
+    private final StatusStore statuses;
+    private final @Nullable String workerId;
     private volatile long version;
     private volatile @Nullable StorageLog log;
 
-    public PositionStore(String topic, PlanStore plan, StatusStore statuses) {
+    /** @param workerId null for a worker without a group */
+    public PositionStore(String topic, PlanStore plan, StatusStore statuses, @Nullable String workerId) {
         this.topic = topic;
-        this.image = new PositionImage(new Connectors(plan, statuses));
+        this.plan = plan;
+        this.statuses = statuses;
+        this.workerId = workerId;
+        this.image = new PositionImage(new Connectors());
     }
 
     /** Takes the log, once it has read all earlier records. */
     public void start(StorageLog started) {
         log = started;
+        if (workerId != null) {
+            writeNow(WORKERS, new Posting(workerId, ""));
+        }
+    }
+
+    /** Voids the positions of topics that are about to be created again. Their stopped writers would notice it only at their next start. */
+    public void voidPositionsOf(Set<String> topics) {
+        Objects.requireNonNull(log).readToEndNow(topic);
+        Map<String, Claim> claims;
+        synchronized (this) {
+            claims = image.claimsThatVoid(topics);
+        }
+        claims.forEach(this::writeNow);
     }
 
     /** Returns a reader of configs or statuses that also wakes the readers of positions, and removes the positions of deleted connectors. */
@@ -132,6 +168,11 @@ public final class PositionStore implements StorageLog.Reader {
         while (version == known && endNs - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, endNs - System.nanoTime());
         }
+    }
+
+    /** Writes a record, and waits until it is read back. */
+    void writeNow(String connector, PositionRecord record) {
+        Objects.requireNonNull(log).readBack(List.of(Futures.written(write(connector, record), topic)));
     }
 
     /** Writes a record, and logs a failure. */

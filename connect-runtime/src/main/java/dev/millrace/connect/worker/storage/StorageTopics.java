@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.acl.AclOperation;
@@ -52,6 +53,22 @@ public final class StorageTopics {
         }
         requireCompaction(topic.name());
         return present.partitions().size();
+    }
+
+    /** Throws if the brokers say that the worker may not read or write a topic. */
+    public void requireAccess(String topic) {
+        var answer = cluster.client()
+                .describeTopics(Set.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true));
+        boolean isRefused = cluster.find(
+                        answer.allTopicNames(), "describe topic " + topic, UnknownTopicOrPartitionException.class)
+                .map(found -> found.get(topic))
+                .map(TopicDescription::authorizedOperations)
+                .filter(allowed -> allowed.contains(AclOperation.DESCRIBE)
+                        && !allowed.containsAll(Set.of(AclOperation.READ, AclOperation.WRITE)))
+                .isPresent();
+        if (isRefused) {
+            throw new ConnectException("the worker needs READ and WRITE on topic " + topic);
+        }
     }
 
     private @Nullable TopicDescription describe(String topic) {

@@ -10,7 +10,6 @@ import dev.millrace.connect.position.PositionRecord.Posting;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.position.Position;
 import dev.millrace.rows.position.Positions;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -68,7 +67,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     @Override
     public boolean awaitsClaimOf(String writer) {
         ConnectorPlan plan = storage.plan().image().connector(writer);
-        return plan != null && plan.target() != TargetState.STOPPED && !locked(() -> store.image.hasClaim(writer));
+        return plan != null && plan.target() != TargetState.STOPPED && locked(() -> store.image.lacksClaim(writer));
     }
 
     @Override
@@ -107,7 +106,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     @Override
     public synchronized void claimAlso(Set<String> topics) {
         sync();
-        lookUp(topics);
+        lookUp(cluster.describable(topics)); // The others have no positions, since their ends are unknown.
     }
 
     @Override
@@ -122,7 +121,7 @@ public final class TaskPositions implements Positions, MirrorPositions.Port {
     }
 
     private void writeNow(PositionRecord record) {
-        storage.log().readBack(List.of(Futures.written(store.write(connector, record), store.topic)));
+        store.writeNow(connector, record);
     }
 
     @Override

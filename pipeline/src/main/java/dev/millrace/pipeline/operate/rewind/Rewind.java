@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -225,6 +226,7 @@ public final class Rewind {
             clearTarget(sink, filled.stream().filter(sink::reads).toList());
         }
         Stream.concat(extent.writers().stream(), extent.sinks().stream()).forEach(this::discardLetters);
+        Optional.ofNullable(worker.writable().positions()).ifPresent(positions -> positions.voidPositionsOf(filled));
         renewal.renew(filled);
         context.progress("removing schemas");
         new SchemaCleanup(
