@@ -12,6 +12,8 @@ public enum FailureKind {
     /** Another process holds the database's file. The next attempt uses a new connection. */
     LOCKED_FILE,
     DUPLICATE_KEY,
+    /** Another row is in the way: by an exclusion constraint, or since an upsert has met a row with another key. */
+    COLLISION,
     /** A row lacks its parent, or still has children. */
     FOREIGN_KEY,
     /** Another constraint, such as a check, refuses a row. */
@@ -66,7 +68,7 @@ public enum FailureKind {
 
     /** Returns whether a key or a check has refused a row. */
     public boolean isOfConstraint() {
-        return this == DUPLICATE_KEY || this == FOREIGN_KEY || this == CONSTRAINT;
+        return this == DUPLICATE_KEY || this == COLLISION || this == FOREIGN_KEY || this == CONSTRAINT;
     }
 
     /** Returns the code of such a failure, unless it is handled as that of one row. */

@@ -214,7 +214,8 @@ public final class MySqlDialect implements Dialect {
             case 1020, 1213 -> FailureKind.CONFLICT;
             // A missing right, a refused host, an expired password or a locked account.
             case 1044, 1130, 1142, 1143, 1227, 1698, 1820, 1862, 3118, 4151 -> FailureKind.DENIED;
-            case 1062, SEVERAL_ROWS -> FailureKind.DUPLICATE_KEY;
+            case 1062 -> FailureKind.DUPLICATE_KEY;
+            case SEVERAL_ROWS -> FailureKind.COLLISION;
             case 1216, 1217, 1451, 1452 -> FailureKind.FOREIGN_KEY;
             case 1048, 1364 -> FailureKind.NULL;
             case 3819, 4025 -> FailureKind.CONSTRAINT;

@@ -192,7 +192,7 @@ public final class PostgresDialect implements Dialect {
                 message(failure).matches(".*(password|authentication failed).*")
                         ? FailureKind.DENIED
                         : FailureKind.TRANSIENT;
-            case "23P01" -> FailureKind.DUPLICATE_KEY; // An exclusion constraint.
+            case "23P01" -> FailureKind.COLLISION;
             case "42501" -> FailureKind.DENIED;
             case "42P01" -> FailureKind.MISSING_TABLE;
             case "42P10" -> FailureKind.NO_UNIQUE_KEY;

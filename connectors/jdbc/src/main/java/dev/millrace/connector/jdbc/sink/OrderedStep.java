@@ -245,7 +245,9 @@ final class OrderedStep {
 
     /** Returns whether other rows may remove the cause of a refusal, and makes room for those. */
     private boolean mayPassLater(SinkRow row, Refusal refusal) {
-        if (!refusal.byForeignKey() && refusal.kind() != FailureKind.DUPLICATE_KEY) {
+        if (!refusal.byForeignKey()
+                && refusal.kind() != FailureKind.DUPLICATE_KEY
+                && refusal.kind() != FailureKind.COLLISION) {
             return false;
         }
         boolean isFinal = futileRounds >= FUTILE_ROUNDS_MAX;
