@@ -48,7 +48,7 @@ class StepsOnBrokerTest {
     private final Map<String, String> countries = new HashMap<>();
     private final Map<Position, Map<String, Long>> expected = new HashMap<>();
     private final Random random = new Random(1);
-    private volatile boolean awaitsClaim;
+    private volatile Set<String> indirectTopics = Set.of();
 
     @ParameterizedTest
     @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
@@ -101,14 +101,14 @@ class StepsOnBrokerTest {
     @ValueSource(ints = {1, 2})
     void plain_events_wait_for_the_first_position_and_are_then_announced_without_further_ones(int threads) {
         lookCustomersUp();
-        awaitsClaim = true;
+        indirectTopics = null; // A claim is awaited.
         put(orders, "a", "0");
 
         try (var instances = new Instances(CLUSTER, builder.build(), Map.of("num.stream.threads", threads))) {
             StreamsApplication application = start(instances, "a");
             await().until(() -> application.metrics().consumed() > 0);
             positions.mirror(customers);
-            awaitsClaim = false;
+            indirectTopics = Set.of();
             put(customers, "a", "1");
             put(customers, "b", "2");
             positions.reach(present(customers));
@@ -143,6 +143,19 @@ class StepsOnBrokerTest {
         }
     }
 
+    @Test
+    void a_job_whose_output_comes_back_through_another_waits_for_no_position() {
+        builder.stream(orders, Long.class).to(out, Produced.with(TEXT, Serdes.Long()));
+        positions.mirror(orders);
+        indirectTopics = Set.of(out);
+        put(orders, "a", "1");
+
+        try (var instances = new Instances(CLUSTER, builder.build(), Map.of("commit.interval.ms", 50))) {
+            await().until(start(instances, "a")::drained);
+            assertThat(positions.claimed).isEmpty();
+        }
+    }
+
     private void lookCustomersUp() {
         builder.stream(orders, Long.class)
                 .join(builder.table(customers, String.class, Long.class), (order, customer) -> customer)
@@ -151,10 +164,8 @@ class StepsOnBrokerTest {
 
     private StreamsApplication start(Instances instances, String name) {
         StreamsApplication application = instances.create(name);
-        application.setHosting(new Hosting(
-                null,
-                null,
-                new HostedInput(positions, true, () -> awaitsClaim ? Optional.empty() : Optional.of(Set.of()))));
+        application.setHosting(
+                new Hosting(null, null, new HostedInput(positions, true, () -> Optional.ofNullable(indirectTopics))));
         application.start();
         return application;
     }

@@ -41,15 +41,15 @@ public final class PlannedOrigins implements JobOrigins {
     private final Positions positions;
     private final Set<String> inputs;
     private final Set<String> outputs;
-    private final List<Writer> writers;
-    private volatile @Nullable Set<String> indirectTopics;
+    private final Supplier<List<Writer>> lookup;
+    private volatile List<Writer> writers = List.of();
 
     /** Posts the job's inputs. */
-    public PlannedOrigins(Positions positions, Set<String> inputs, Set<String> outputs, List<Writer> writers) {
+    public PlannedOrigins(Positions positions, Set<String> inputs, Set<String> outputs, Supplier<List<Writer>> lookup) {
         this.positions = positions;
         this.inputs = inputs;
         this.outputs = outputs;
-        this.writers = writers;
+        this.lookup = lookup;
         positions.post(INPUTS, String.join(",", inputs));
     }
 
@@ -60,16 +60,21 @@ public final class PlannedOrigins implements JobOrigins {
 
     @Override
     public boolean mayFollowMirror() {
-        return writers.stream().anyMatch(writer -> writer.writesOneOf(inputs))
+        return writers().stream().anyMatch(writer -> writer.writesOneOf(inputs))
                 || inputs.stream().anyMatch(topic -> positions.kindOf(topic) != Positions.Kind.PLAIN);
     }
 
     @Override
     public Optional<Set<String>> indirectTopics() {
-        if (indirectTopics == null) {
-            indirectTopics = search(inputs, outputs, writers);
+        return Optional.ofNullable(search(inputs, outputs, writers()));
+    }
+
+    /** There are none until the workers get their first mirror. */
+    private List<Writer> writers() {
+        if (writers.isEmpty()) {
+            writers = lookup.get();
         }
-        return Optional.ofNullable(indirectTopics);
+        return writers;
     }
 
     /** Returns null while a claim is awaited. */

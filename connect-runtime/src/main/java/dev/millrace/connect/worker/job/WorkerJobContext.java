@@ -41,7 +41,7 @@ public record WorkerJobContext(
             positions.claim(Set.of());
             return null;
         }
-        return new PlannedOrigins(positions, inputs, outputs, writers.get());
+        return new PlannedOrigins(positions, inputs, outputs, writers);
     }
 
     @Override
