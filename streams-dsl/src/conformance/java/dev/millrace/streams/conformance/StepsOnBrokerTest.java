@@ -114,8 +114,29 @@ class StepsOnBrokerTest {
             positions.reach(present(customers));
             await().until(this::announcedRows, Map.of("a", 1L)::equals);
 
-            put(customers, "b", "3");
             put(orders, "b", "0");
+            await().until(this::announcedRows, Map.of("a", 1L, "b", 2L)::equals);
+        }
+    }
+
+    @Test
+    void a_plain_event_waits_for_the_position_of_an_earlier_row() {
+        lookCustomersUp();
+        positions.mirror(customers);
+        put(customers, "a", "1");
+        put(orders, "a", "0");
+        positions.reach(present(customers));
+
+        try (var instances = new Instances(CLUSTER, builder.build(), Map.of())) {
+            StreamsApplication application = start(instances, "a");
+            await().until(this::announcedRows, Map.of("a", 1L)::equals);
+            for (String topic : List.of(customers, orders)) {
+                long consumed = application.metrics().consumed();
+                put(topic, "b", "2");
+                await().until(() -> application.metrics().consumed() > consumed);
+            }
+            positions.reach(present(customers));
+
             await().until(this::announcedRows, Map.of("a", 1L, "b", 2L)::equals);
         }
     }

@@ -12,12 +12,18 @@ import org.apache.kafka.common.TopicPartition;
  *     has had further results, as of plain events or timers
  * @param written the offsets after the records that the thread has written in this term
  */
-record RoundReport(String term, long round, boolean wantsStep, Set<String> tasks, Map<TopicPartition, Long> written) {
+record RoundReport(
+        String term,
+        String member,
+        long round,
+        boolean wantsStep,
+        Set<String> tasks,
+        Map<TopicPartition, Long> written) {
     /** The thread has missed the roll call, so the leader has to begin a new term. */
     static final long LOST = -1;
 
     String toText() {
-        return term + "\n" + round + "\n" + wantsStep + "\n" + String.join(" ", tasks) + "\n"
+        return term + "\n" + member + "\n" + round + "\n" + wantsStep + "\n" + String.join(" ", tasks) + "\n"
                 + StepRound.textOf(written);
     }
 
@@ -25,9 +31,10 @@ record RoundReport(String term, long round, boolean wantsStep, Set<String> tasks
         String[] lines = text.split("\n", -1);
         return new RoundReport(
                 lines[0],
-                Long.parseLong(lines[1]),
-                Boolean.parseBoolean(lines[2]),
-                Set.of(lines[3].split(" ", -1)),
-                StepRound.parseOffsets(lines[4]));
+                lines[1],
+                Long.parseLong(lines[2]),
+                Boolean.parseBoolean(lines[3]),
+                Set.of(lines[4].split(" ", -1)),
+                StepRound.parseOffsets(lines[5]));
     }
 }

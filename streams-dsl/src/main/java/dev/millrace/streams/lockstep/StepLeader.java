@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class StepLeader {
     private final Set<String> tasks;
     private final Supplier<Map<TopicPartition, Long>> internalLookup;
     private final Map<TopicPartition, Long> internalEnds = new HashMap<>();
-    private final Map<TopicPartition, Long> outputEnds = new HashMap<>();
+    private Set<Map.Entry<TopicPartition, Long>> announcedEnds = Set.of();
     private StepRound round;
     private @Nullable Position position;
     private int hops;
@@ -89,6 +90,9 @@ public final class StepLeader {
         reports.forEach(report -> report.written().forEach(this::onWritten));
         boolean wantsStep = reports.stream().anyMatch(RoundReport::wantsStep);
         if (round.phase() == Phase.FINISH) {
+            if (!isAnnounced) {
+                announce(reports);
+            }
             return afterStep(wantsStep, nowMs);
         }
         if (round.phase() == Phase.READ) {
@@ -102,9 +106,6 @@ public final class StepLeader {
     private void onWritten(TopicPartition partition, long end) {
         if (topics.internal().contains(partition.topic())) {
             internalEnds.merge(partition, end, Math::max);
-        }
-        if (topics.outputs().contains(partition.topic())) {
-            outputEnds.merge(partition, end, Math::max);
         }
     }
 
@@ -154,12 +155,20 @@ public final class StepLeader {
         return true;
     }
 
+    /** Passes each reported end on once. It would be wrong after its topic is created again. */
+    private void announce(List<RoundReport> reports) {
+        var reported = new HashSet<Map.Entry<TopicPartition, Long>>();
+        reports.forEach(report -> reported.addAll(report.written().entrySet()));
+        Map<TopicPartition, Long> written = reported.stream()
+                .filter(end -> topics.outputs().contains(end.getKey().topic()) && !announcedEnds.contains(end))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+        positions.announce(requireNonNull(position), written);
+        announcedEnds = reported;
+        isAnnounced = true;
+    }
+
     private boolean afterStep(boolean wantsStep, long nowMs) {
         Position reached = requireNonNull(position);
-        if (!isAnnounced) {
-            positions.announce(reached, outputEnds);
-            isAnnounced = true;
-        }
         if (nowMs - lookedUpAtMs >= LOOKUP_INTERVAL_MS) {
             lookUpOutput(nowMs);
             return true;

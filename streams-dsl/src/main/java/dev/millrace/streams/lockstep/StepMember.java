@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.millrace.rows.position.Positions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,9 +25,11 @@ public final class StepMember {
     private static final long POST_TIMEOUT_MS = 10_000;
 
     private final Positions positions;
+    private final String id;
     private final Set<String> tasks;
     private final @Nullable StepLeader leader;
     private final String noteName;
+    private final Map<String, String> membersByTask = new HashMap<>();
     private final Positions.@Nullable Note earlierRound;
     private Positions.@Nullable Note followed;
     private @Nullable StepRound round;
@@ -38,10 +41,12 @@ public final class StepMember {
     /**
      * Creates the member of a thread with at least one task.
      *
+     * @param id a name that was never used before
      * @param leader null unless the thread has the job's first task
      */
-    public StepMember(Positions positions, Set<String> tasks, @Nullable StepLeader leader) {
+    public StepMember(Positions positions, String id, Set<String> tasks, @Nullable StepLeader leader) {
         this.positions = positions;
+        this.id = id;
         this.tasks = tasks;
         this.leader = leader;
         this.noteName = leader == null ? REPORT + Collections.min(tasks) : ROUND;
@@ -75,7 +80,7 @@ public final class StepMember {
      */
     public void onDone(Map<TopicPartition, Long> written, boolean wantsStep, long nowMs) {
         StepRound done = requireNonNull(round);
-        send(new RoundReport(done.term(), done.number(), wantsStep, tasks, written), nowMs);
+        send(new RoundReport(done.term(), id, done.number(), wantsStep, tasks, written), nowMs);
     }
 
     private void follow(long nowMs) {
@@ -88,7 +93,7 @@ public final class StepMember {
                     || (round != null && round.term().equals(next.term()));
             round = belongs ? next : null;
             if (!belongs) {
-                send(new RoundReport(next.term(), RoundReport.LOST, false, tasks, Map.of()), nowMs);
+                send(new RoundReport(next.term(), id, RoundReport.LOST, false, tasks, Map.of()), nowMs);
             }
         }
         if (isPostMissing(notes, nowMs)) {
@@ -110,10 +115,16 @@ public final class StepMember {
             List<RoundReport> reports = reportsOfTerm(notes, present);
             isDeposed = (!isInOffice && !Objects.equals(shown, earlierRound))
                     || isPostMissing(notes, nowMs)
-                    || reports.stream().anyMatch(each -> each.round() == RoundReport.LOST);
+                    || reports.stream().anyMatch(each -> each.round() == RoundReport.LOST || isContested(each));
             reports.removeIf(each -> each.round() != present.number());
             goesOn = isInOffice && !isDeposed && own.advance(reports, nowMs);
         }
+    }
+
+    /** A thread may not know that it has lost a task. It must not report a round in place of the task's new owner. */
+    private boolean isContested(RoundReport given) {
+        given.tasks().forEach(task -> membersByTask.putIfAbsent(task, given.member()));
+        return !given.tasks().stream().map(membersByTask::get).allMatch(given.member()::equals);
     }
 
     private List<RoundReport> reportsOfTerm(Map<String, Positions.Note> notes, StepRound present) {

@@ -51,7 +51,7 @@ final class InputMerge {
     private boolean idles(long idleMsMax, long nowMs) {
         boolean idles = false;
         for (InputQueue queue : queues) {
-            idles |= queue.size() == 0 && !queue.isLimited() && queue.waitedMs(nowMs) < idleMsMax;
+            idles |= queue.unprocessed() == 0 && queue.waitedMs(nowMs) < idleMsMax;
         }
         return idles;
     }

@@ -68,7 +68,7 @@ final class InputQueue {
     }
 
     void add(List<ConsumerRecord<byte[], byte[]>> polled) {
-        if (!isLimited()) {
+        if (limit == StreamTask.NO_LIMIT) {
             admit(polled);
         } else if (!polled.isEmpty()) {
             heldBatches.add(polled);
@@ -92,10 +92,6 @@ final class InputQueue {
             held -= count;
             admit(first.subList(0, count));
         }
-    }
-
-    boolean isLimited() {
-        return limit != StreamTask.NO_LIMIT;
     }
 
     int unprocessed() {

@@ -140,6 +140,11 @@ public final class StreamTask {
         return queue(partition).unprocessed();
     }
 
+    /** Returns whether records wait beyond the limit. */
+    public boolean holdsRecords(TopicPartition partition) {
+        return unprocessed(partition) > buffered(partition);
+    }
+
     /** Returns the number of records that the task may process next. */
     public int buffered(TopicPartition partition) {
         return queue(partition).size();

@@ -5,12 +5,19 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
-/** The offsets before which the tasks may process records. A limited partition without an end may not be read at all. */
-record InputLimits(Predicate<String> isLimited, Map<TopicPartition, Long> ends) {
-    static final InputLimits NONE = new InputLimits(topic -> false, Map.of());
-    static final InputLimits CLOSED = new InputLimits(topic -> true, Map.of());
+/**
+ * The offsets before which the tasks may process records.
+ *
+ * @param ends for the limited topics. A partition without one may not be read at all
+ * @param otherEnds for the other topics. A partition without one has no limit
+ */
+record InputLimits(Predicate<String> isLimited, Map<TopicPartition, Long> ends, Map<TopicPartition, Long> otherEnds) {
+    static final InputLimits NONE = new InputLimits(topic -> false, Map.of(), Map.of());
+    static final InputLimits CLOSED = new InputLimits(topic -> true, Map.of(), Map.of());
 
     long of(TopicPartition partition) {
-        return isLimited.test(partition.topic()) ? ends.getOrDefault(partition, 0L) : StreamTask.NO_LIMIT;
+        return isLimited.test(partition.topic())
+                ? ends.getOrDefault(partition, 0L)
+                : otherEnds.getOrDefault(partition, StreamTask.NO_LIMIT);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +39,14 @@ final class StepDriver {
 
     private final Engine engine;
     private final HostedInput host;
+    private final Consumer<?, ?> consumer;
     private final Admin admin;
     private final TaskSlots tasks;
     private final Committer committer;
     private State state = State.WAITING;
     private @Nullable StepInputs inputs;
     private @Nullable StepMember member;
+    private @Nullable PlainInputGate gate;
     private @Nullable StepRound round;
     private long generation;
     private long commitsSeen;
@@ -61,9 +64,16 @@ final class StepDriver {
     /** The records that this instance had sent to internal topics when this thread last had no uncommitted ones. */
     private long internalRecords;
 
-    StepDriver(Engine engine, HostedInput host, Admin admin, TaskSlots tasks, Committer committer) {
+    StepDriver(
+            Engine engine,
+            HostedInput host,
+            Consumer<?, ?> consumer,
+            Admin admin,
+            TaskSlots tasks,
+            Committer committer) {
         this.engine = engine;
         this.host = host;
+        this.consumer = consumer;
         this.admin = admin;
         this.tasks = tasks;
         this.committer = committer;
@@ -79,6 +89,7 @@ final class StepDriver {
 
     private void leaveTerm() {
         member = null;
+        gate = null;
         hasRenounced = false;
         enter(null);
     }
@@ -88,6 +99,9 @@ final class StepDriver {
         hadRecords = !partitions.isEmpty();
         if (hadRecords) {
             recordsAtMs = engine.clock.nowMs();
+        }
+        if (generation != tasks.generation()) {
+            reset(); // The poll has taken tasks away.
         }
         StepInputs known = inputs;
         if (known != null) {
@@ -118,12 +132,17 @@ final class StepDriver {
         }
         if (member == null && tasks.allRunning() && !inputs.awaitsClaim()) {
             member = inputs.newMember(tasks);
+            gate = inputs.newGate(consumer, tasks);
         }
         follow();
         if (state == State.BEGINNING) {
             state = isIn(Phase.LOAD) ? State.DONE : State.WORKING;
         }
-        return isBetweenSteps() || (state != State.WAITING && (isIn(Phase.LOAD) || isIn(Phase.READ)));
+        boolean hasPosition = isBetweenSteps() || (state != State.WAITING && isIn(Phase.READ));
+        if (hasPosition && inputs().hasPlainTopics()) {
+            tasks.limit(requireNonNull(gate).addTo(tasks.limits()), Stepping.UNDER_WAY);
+        }
+        return hasPosition || (state != State.WAITING && isIn(Phase.LOAD));
     }
 
     private void stayPlain(StepInputs known) {
@@ -165,11 +184,12 @@ final class StepDriver {
             tasks.limit(tasks.limits(), inputs().atEndOfStep());
         } else {
             state = State.BEGINNING;
-            tasks.limit(
-                    next.phase() == Phase.ROLL_CALL ? InputLimits.CLOSED : inputs().limitsOf(next), Stepping.UNDER_WAY);
+            InputLimits limits = next.phase() == Phase.ROLL_CALL ? InputLimits.CLOSED : inputs().limitsOf(next);
             if (next.phase() == Phase.READ) {
-                engine.inputLimits = tasks.limits();
+                engine.inputLimits = limits;
+                limits = requireNonNull(gate).addTo(limits);
             }
+            tasks.limit(limits, Stepping.UNDER_WAY);
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
@@ -109,7 +110,14 @@ final class StepInputs {
     /** Plain input waits for the first position too, since its records may look rows up. */
     InputLimits limitsOf(StepRound round) {
         Set<String> limited = round.phase() == StepRound.Phase.LOAD ? topics.inputs() : stepped;
-        return new InputLimits(limited::contains, round.ends());
+        return new InputLimits(limited::contains, round.ends(), Map.of());
+    }
+
+    /** Plain tables pass no gate, since a step may wait for them to load. */
+    PlainInputGate newGate(Consumer<?, ?> consumer, TaskSlots tasks) {
+        var events = new HashSet<>(topics.inputs());
+        events.removeAll(engine.inputPlan.tables().feeds().keySet());
+        return new PlainInputGate(consumer, tasks.runningTasks(), stepped, events);
     }
 
     /** Returns whether this instance's global tables have the rows of a round. They may have later ones too. */
@@ -131,18 +139,15 @@ final class StepInputs {
     }
 
     StepMember newMember(TaskSlots tasks) throws InterruptedException {
+        String id = UUID.randomUUID().toString();
         StepLeader leader = null;
         if (isLeader(tasks)) {
             partitions = offsets.partitions(taskTopics);
             leader = new StepLeader(
-                    positions,
-                    topics,
-                    UUID.randomUUID().toString(),
-                    names(partitions.stream().map(engine::taskOf)),
-                    this::internalEnds);
+                    positions, topics, id, names(partitions.stream().map(engine::taskOf)), this::internalEnds);
         }
         positions.sync();
-        return new StepMember(positions, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);
+        return new StepMember(positions, id, names(tasks.runningTasks().stream().map(StreamTask::id)), leader);
     }
 
     private static Set<String> names(Stream<TaskId> tasks) {

@@ -142,8 +142,9 @@ public final class StreamThread implements Runnable {
         this.committer = new Committer(engine, consumer, admin, tasks, tables, observer, this::onCommitted);
         this.pollIntervalMsMax = engine.clients.maxPollIntervalMs();
         this.routing = new LocalRouting(engine, consumer, admin, tasks, committer);
-        this.steps =
-                engine.hostedInput == null ? null : new StepDriver(engine, engine.hostedInput, admin, tasks, committer);
+        this.steps = engine.hostedInput == null
+                ? null
+                : new StepDriver(engine, engine.hostedInput, consumer, admin, tasks, committer);
         this.scheduler = new TaskScheduler(engine, tasks, committer, new ConsumerLag(consumer, engine.settings), steps);
     }
 

@@ -105,8 +105,7 @@ final class TaskSlots {
 
     /** Returns whether records wait beyond the limits. */
     boolean holdRecords() {
-        return runningTasks.stream().anyMatch(task -> task.partitions().stream()
-                .anyMatch(each -> task.unprocessed(each) > task.buffered(each)));
+        return runningTasks.stream().anyMatch(task -> task.partitions().stream().anyMatch(task::holdsRecords));
     }
 
     /** Returns whether the tasks have processed their partitions up to these offsets. All tasks must be running. */

@@ -28,7 +28,7 @@ class StepMemberTest {
 
     @Test
     void only_whole_results_are_announced_and_the_newest_position_is_reached() {
-        for (long seed = 0; seed < 300; seed++) {
+        for (long seed = 0; seed < Long.getLong("seeds", 300); seed++) {
             var job = new SimulatedJob(seed);
             job.run(2_000, true);
             job.threads.removeIf(thread -> thread.isZombie);
@@ -41,8 +41,8 @@ class StepMemberTest {
     @Test
     void a_thread_with_all_tasks_posts_only_its_roll_call() {
         var positions = new FakePositions(Map::of);
-        var member =
-                new StepMember(positions, ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of));
+        var member = new StepMember(
+                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn));
             member.update(0);
@@ -58,8 +58,8 @@ class StepMemberTest {
     @Test
     void a_position_with_a_row_that_awaits_its_correction_is_skipped() {
         var positions = new FakePositions(Map::of);
-        var member =
-                new StepMember(positions, ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of));
+        var member = new StepMember(
+                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of));
         for (int turn = 0; turn < 10; turn++) {
             positions.reach(at(turn < 5 ? 1 : 2));
             member.update(0);
@@ -67,6 +67,23 @@ class StepMemberTest {
         }
 
         assertThat(positions.results).extracting(FakePositions.Result::input).containsExactly(at(2));
+    }
+
+    @Test
+    void an_end_is_not_announced_again_after_its_topic_has_lost_its_records() {
+        var positions = new FakePositions(() -> Map.of(topic(TASKS), 0L));
+        var member = new StepMember(
+                positions, "only", ALL_TASKS, new StepLeader(positions, TOPICS, "term", ALL_TASKS, Map::of));
+        positions.reach(at(7));
+        for (int turn = 0; turn < 5; turn++) {
+            member.update(0);
+            member.onDone(Map.of(topic(TASKS), 7L), false, 0);
+        }
+        member.update(60_000);
+
+        assertThat(positions.results)
+                .extracting(result -> result.ends().get(topic(TASKS)))
+                .containsExactly(7L, 0L);
     }
 
     /** Task n reads topic n, and writes the next one. */
@@ -88,7 +105,7 @@ class StepMemberTest {
         Position announced;
         boolean hasFaults;
         long nowMs;
-        int terms;
+        int members;
 
         SimulatedJob(long seed) {
             this.seed = seed;
@@ -107,6 +124,8 @@ class StepMemberTest {
                     log.add(reader -> reader.reach(reached));
                 } else if (hasFaults && random.nextInt(150) == 0) {
                     moveTasks();
+                } else if (random.nextInt(100) == 0) {
+                    threads.removeIf(thread -> thread.isZombie);
                 } else {
                     threads.get(random.nextInt(threads.size())).takeTurn();
                 }
@@ -170,15 +189,13 @@ class StepMemberTest {
 
         void join() {
             sync();
+            String id = "member " + job.members++;
             StepLeader leader = tasks.contains(0)
                     ? new StepLeader(
-                            this,
-                            TOPICS,
-                            "term " + job.terms++,
-                            ALL_TASKS,
-                            () -> Map.of(topic(1), job.ends[1], topic(2), job.ends[2]))
+                            this, TOPICS, id, ALL_TASKS, () -> Map.of(topic(1), job.ends[1], topic(2), job.ends[2]))
                     : null;
-            member = new StepMember(this, tasks.stream().map(String::valueOf).collect(Collectors.toSet()), leader);
+            member =
+                    new StepMember(this, id, tasks.stream().map(String::valueOf).collect(Collectors.toSet()), leader);
         }
 
         boolean work(StepRound round) {
