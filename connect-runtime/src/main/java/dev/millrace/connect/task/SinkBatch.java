@@ -126,7 +126,7 @@ final class SinkBatch {
     List<SinkRecord> toPut(@Nullable OpenStep step) {
         List<SinkRecord> copy = new ArrayList<>(records.size());
         for (ConsumedRecord record : records) {
-            if (step == null || step.takes(record.position(), record)) {
+            if (step == null || step.takes(record)) {
                 copy.add(settings.reportsErrants() ? record : record.plain());
             }
         }

@@ -7,7 +7,6 @@ import dev.millrace.rows.contract.SinkStep;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +35,9 @@ public final class OpenStep implements SinkStep {
     }
 
     /** Notes a record that has passed the transformations, and returns whether it belongs to this pass. */
-    public boolean takes(ConsumerRecord<byte[], byte[]> consumed, SinkRecord record) {
+    public boolean takes(SinkRecord record) {
         if (keys != null && due == null) {
-            keys.add(consumed, record.topic());
+            keys.add(record);
         }
         return due == null || due.contains(record);
     }

@@ -38,6 +38,9 @@ public final class SinkSteps {
     /** A step that gets no records for this long is given up, since a task that has lost its brokers keeps its successor's rows locked. */
     private static final long SILENCE_MS_MAX = 30_000;
 
+    /** Ends that come no nearer for this long are compared with their partitions. */
+    private static final long END_CHECK_MS = 2_000;
+
     private static final long PAUSE_MS_MAX = 30_000;
 
     private final WholeTransactions whole;
@@ -78,6 +81,8 @@ public final class SinkSteps {
     private long plainUntilMs;
     private boolean hasMore;
     private long openedMs;
+    private long progressMs;
+    private boolean hasLostEnds;
     private long silentSinceMs = Long.MAX_VALUE;
 
     /**
@@ -154,6 +159,15 @@ public final class SinkSteps {
             version = null;
         } else if (ends.isEmpty() && (hasNews || !polled.isEmpty()) && !topics.isEmpty()) {
             chooseEnds();
+            progressMs = nowMs;
+        }
+        if (ends.isEmpty() || (isFlowing && !batch.isEmpty() && plain.isEmpty())) {
+            progressMs = nowMs;
+        } else if (nowMs - progressMs >= END_CHECK_MS) {
+            progressMs = nowMs;
+            Map<TopicPartition, Long> reachable = lanes.reachable(ends);
+            hasLostEnds |= !reachable.equals(ends);
+            ends = reachable;
         }
         boolean isDue = !ends.isEmpty() && release(batch);
         lanes.steer(ends);
@@ -219,8 +233,14 @@ public final class SinkSteps {
     private void chooseEnds() {
         position = positions().newest(topics);
         Map<TopicPartition, Long> loaded = positions().loaded(topics);
+        ends = position.ends();
+        if (hasLostEnds) {
+            loaded = lanes.reachable(loaded);
+            ends = lanes.reachable(ends);
+            hasLostEnds = !ends.equals(position.ends());
+        }
         isInParts = !lanes.areReleased(loaded);
-        ends = isInParts ? loaded : position.ends();
+        ends = isInParts ? loaded : ends;
         if (lanes.areReleased(ends)) {
             ends = Map.of();
             failedEnds = null;
@@ -353,7 +373,7 @@ public final class SinkSteps {
         if (step == null) {
             return 0;
         }
-        failedEnds = ends;
+        failedEnds = Objects.requireNonNull(position).ends();
         abandon();
         return Math.min(nowMs - openedMs, PAUSE_MS_MAX);
     }

@@ -1,9 +1,11 @@
 package dev.millrace.connect.whole;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -47,6 +49,14 @@ final class SteppedLanes {
     /** Returns whether all records before the ends are held or released. */
     boolean areRead(Map<TopicPartition, Long> ends) {
         return lanes.values().stream().allMatch(lane -> Math.max(0, whole.position(lane)) >= lane.endIn(ends));
+    }
+
+    /** Returns the ends with 0 for each that its partition does not have, as when a topic was created again while its writer is stopped. */
+    Map<TopicPartition, Long> reachable(Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> watermarks = Objects.requireNonNullElse(input.highWatermarks(lanes.keySet()), ends);
+        Map<TopicPartition, Long> kept = new HashMap<>(ends);
+        kept.replaceAll((partition, end) -> watermarks.getOrDefault(partition, end) < end ? 0 : end);
+        return kept;
     }
 
     boolean areReleased(Map<TopicPartition, Long> ends) {

@@ -353,7 +353,7 @@ class MirrorSinkTaskTest {
         @Test
         void no_offset_of_an_open_step_is_committed_and_a_pause_starts_it_over() {
             commit("1=" + LARGE);
-            announce(0, 2, 20);
+            announce(0, 2, 8);
             assertThat(consumer.committed(Set.copyOf(PARTITIONS)).values()).allMatch(offset -> offset.offset() == 0);
 
             task.step(clock.nowMs, true);

@@ -106,6 +106,21 @@ class SinkStepsTest implements WholeTransactions.Input {
     }
 
     @Test
+    void a_step_does_not_wait_for_an_end_that_its_topic_has_lost() {
+        var lost = new TopicPartition("lost", 0);
+        List.of(written, read).forEach(offsets -> offsets.put(lost, 0L));
+        whole.onAssigned(Set.of(lost));
+        written.put(STEPPED, 2L);
+        positions.ends = Map.of(STEPPED, 1L, lost, 9L);
+        run(3_000);
+
+        positions.ends = Map.of(STEPPED, 2L, lost, 9L);
+        run(2);
+
+        assertThat(delivered).containsEntry(STEPPED, 2L);
+    }
+
+    @Test
     void a_job_that_holds_a_table_back_has_a_warning_until_it_runs_again() {
         List<Code> shown = new ArrayList<>();
         WarningListener.OF_THREAD.set(new WarningListener() {

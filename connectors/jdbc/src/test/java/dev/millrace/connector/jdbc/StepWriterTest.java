@@ -153,6 +153,27 @@ class StepWriterTest {
         }
 
         @Test
+        void a_row_with_fewer_fields_leaves_the_others_of_the_row_before() {
+            start(1, "create table t (id int primary key, v int check (v > 0), note int)");
+            Struct wide = Feed.struct("id", 1, "v", 1, "note", 7);
+            due.add(new SinkRecord("t", 0, Schema.INT32_SCHEMA, 1, wide.schema(), wide, offset++));
+
+            step("t1=-1 t2=1 t1=2 t2");
+
+            assertThat(rows("t")).containsExactly("1 2 7");
+        }
+
+        @Test
+        void a_row_waits_by_itself_for_a_parent_that_another_sink_writes() {
+            start(
+                    1,
+                    "create table p (id int primary key);\ncreate table t (id int primary key, v int, foreign key (v) references p (id))");
+            add("t1=1");
+
+            assertThat(new TestStep(due, 0).deliver(worker, task, () -> {})).isFalse();
+        }
+
+        @Test
         void a_step_that_the_worker_gives_up_is_rolled_back_with_its_offsets() {
             start(1, "create table t (id int primary key, v int)");
             add("t1=1 t2=1 t3=1");

@@ -23,4 +23,8 @@ public final class TableTerms {
     public Text of(TableName table, String column) {
         return Text.of("'", Term.column(column).as(Printable.line(column)), "' of table ", of(table));
     }
+
+    public boolean hasTopic(TableName table) {
+        return topics.containsKey(table);
+    }
 }

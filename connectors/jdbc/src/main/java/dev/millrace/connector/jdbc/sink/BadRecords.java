@@ -32,7 +32,7 @@ final class BadRecords {
     private final Set<SinkRecord> reported = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Those of an unfinished step, whose records are converted again for each attempt. */
-    private OffsetSet reportedInStep = new OffsetSet();
+    private OffsetSet leftOut = new OffsetSet();
 
     BadRecords(SinkTaskContext context, JdbcSinkConfig config) {
         this.context = context;
@@ -61,7 +61,7 @@ final class BadRecords {
         }
         setAside(record, reason, cause);
         if (worker.step() != null) {
-            reportedInStep.add(record);
+            leaveOut(record);
             endBatch();
         }
     }
@@ -72,17 +72,22 @@ final class BadRecords {
         return new RetriableException(problem.toString(), problem.toException(cause));
     }
 
-    boolean isSetAsideInStep(SinkRecord record) {
-        return reportedInStep.contains(record);
+    /** Keeps a refused record out of the step's further attempts. */
+    void leaveOut(SinkRecord record) {
+        leftOut.add(record);
+    }
+
+    boolean isLeftOut(SinkRecord record) {
+        return leftOut.contains(record);
     }
 
     void endStep() {
-        reportedInStep = new OffsetSet();
+        leftOut = new OffsetSet();
     }
 
     /** Reports a record and waits for the result, so that the offset does not pass it before. */
     void setAside(SinkRecord record, Object reason, Exception cause) {
-        if (!reported.contains(record) && !isSetAsideInStep(record)) {
+        if (!reported.contains(record) && !isLeftOut(record)) {
             new RefusedRecord(record, reason).setAside(reporter, Text.of(CORRECT, OR_TOLERATE), cause);
             reported.add(record);
         }

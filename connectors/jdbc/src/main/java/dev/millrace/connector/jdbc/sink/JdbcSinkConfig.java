@@ -145,11 +145,14 @@ public final class JdbcSinkConfig {
                 !tableRules().foldsNames()
                         && (!dialect().mixesTypes() || rules.fields().mixesTypes()),
                 rules.action() == SinkRow.Action.UPSERT && rules.primaryKey().usesRecordKey(),
-                exactlyOnce()
-                        && String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))
-                                .strip()
-                                .equals("1"),
+                exactlyOnce() && hasOneTask(),
                 names::spelling);
+    }
+
+    boolean hasOneTask() {
+        return String.valueOf(settings.originals().getOrDefault("tasks.max", "1"))
+                .strip()
+                .equals("1");
     }
 
     Patience patience() {

@@ -7,6 +7,7 @@ import dev.millrace.connector.jdbc.sink.StepWriter.GivenUpException;
 import dev.millrace.connector.jdbc.sink.Transactions.Refusal;
 import dev.millrace.connector.jdbc.sink.row.RowRules;
 import dev.millrace.connector.jdbc.sink.row.SinkRow;
+import dev.millrace.connector.jdbc.sink.row.Target;
 import dev.millrace.connector.jdbc.sql.TableName;
 import dev.millrace.rows.connect.Mirror;
 import dev.millrace.rows.contract.SinkStep;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,11 @@ final class OrderedStep {
     /** Whether a record replaces all earlier ones of its key. If not, each table's rows keep their order. */
     private final boolean replacesByKey;
 
+    /** The tables in which a row lacks a column of the one before, and so leaves a part of it. Their rows keep their order too. */
+    private final Set<TableName> withPartialRows = new HashSet<>();
+
+    private final Map<TableName, Target> lastTargets = new HashMap<>();
+    private final boolean hasOneTask;
     private final Map<TableName, Integer> depths = new HashMap<>();
     private final Set<TableName> withDuplicates = new HashSet<>();
     private Remainder before = new Remainder();
@@ -68,7 +75,9 @@ final class OrderedStep {
     private boolean hasSetAside;
     private boolean needsTrials;
 
-    OrderedStep(SinkStep step, StepWriter owner, StepWriter.Parts parts, RowRules rules) {
+    OrderedStep(SinkStep step, StepWriter owner, StepWriter.Parts parts, JdbcSinkConfig config) {
+        RowRules rules = config.rowRules();
+        this.hasOneTask = config.hasOneTask();
         this.step = step;
         this.owner = owner;
         this.parts = parts;
@@ -89,16 +98,32 @@ final class OrderedStep {
         List<SinkRecord> fresh = owner.fresh(batch);
         while (true) {
             try {
-                return parts.writer().itemsOf(fresh, (record, error) -> {});
+                List<Item> items = parts.writer().itemsOf(fresh, (record, error) -> {});
+                items.forEach(item -> noteColumns(item.row()));
+                return items;
             } catch (SinkWriter.TablesChangedException e) {
                 parts.writer().forget();
             }
         }
     }
 
+    private void noteColumns(@Nullable SinkRow row) {
+        if (row != null && row.action() != SinkRow.Action.DELETE) {
+            Target target = row.target();
+            Target last = lastTargets.put(target.table(), target);
+            if (last != null && !last.equals(target) && !target.names().containsAll(last.names())) {
+                withPartialRows.add(target.table());
+            }
+        }
+    }
+
+    private boolean isNetted(SinkRow row) {
+        return replacesByKey && !withPartialRows.contains(row.target().table());
+    }
+
     /** A delete by values stays: a later row with its id may be another row of the table. */
     private boolean isLeftOut(SinkRecord record) {
-        return parts.badRecords().isSetAsideInStep(record)
+        return parts.badRecords().isLeftOut(record)
                 || (replacesByKey
                         && step.isSuperseded(record)
                         && record.headers().lastWithName(Mirror.ROW) == null);
@@ -176,10 +201,14 @@ final class OrderedStep {
         for (int i = items.size() - 1; i >= 0; i--) {
             Item item = items.get(i);
             SinkRow row = item.row();
-            if (row == null || (round == 1 && isLeftOut(item.record()))) {
+            if (row == null
+                    || (round == 1
+                            && (isNetted(row)
+                                    ? isLeftOut(item.record())
+                                    : parts.badRecords().isLeftOut(item.record())))) {
                 continue;
             }
-            if (round == 1 && replacesByKey) {
+            if (round == 1 && isNetted(row)) {
                 List<@Nullable Object> key =
                         Arrays.<@Nullable Object>asList(row.target().table(), row.key());
                 if (row.action() == SinkRow.Action.UPSERT ? !upserted.add(key) : upserted.contains(key)) {
@@ -205,7 +234,7 @@ final class OrderedStep {
     }
 
     private boolean isKeyedDelete(SinkRow row) {
-        return replacesByKey && row.action() == SinkRow.Action.DELETE && !row.deletesByValues();
+        return isNetted(row) && row.action() == SinkRow.Action.DELETE && !row.deletesByValues();
     }
 
     private void writeHalving(List<Change> changes, List<Change> later) {
@@ -223,6 +252,8 @@ final class OrderedStep {
             parts.database().contact().onLongWork(this);
             writeHalving(changes.subList(0, changes.size() / 2), later);
             writeHalving(changes.subList(changes.size() / 2, changes.size()), later);
+        } else if (isLeftOut(changes.get(0).item.record())) {
+            parts.badRecords().leaveOut(changes.get(0).item.record());
         } else if (mayPassLater(changes.get(0).row, refusal)) {
             left.refused++;
             later.addAll(changes);
@@ -266,9 +297,13 @@ final class OrderedStep {
         return true;
     }
 
-    /** Returns whether the whole step waits for a missing parent. If not, its rows wait one by one, while other topics go on. */
+    /** Returns whether the whole step waits for a missing parent. If not, its rows wait one by one, since another topic, task or sink may bring it. */
     boolean awaitsParents() {
-        return parts.badRecords().failTheTask() && !step.hasPlainInput();
+        boolean writesAllTables = depths.keySet().stream()
+                .flatMap(table -> parts.net().keysOf(table).stream())
+                .flatMap(key -> Stream.of(key.parent(), key.child()))
+                .allMatch(parts.database().terms()::hasTopic);
+        return parts.badRecords().failTheTask() && !step.hasPlainInput() && hasOneTask && writesAllTables;
     }
 
     private void writeInterim(List<SinkRow> rows) {

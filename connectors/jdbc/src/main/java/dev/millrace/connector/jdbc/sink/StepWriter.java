@@ -80,7 +80,7 @@ final class StepWriter {
         if (!given.equals(step)) {
             rollBack();
             step = given;
-            ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, parts, config.rowRules());
+            ordered = given.restarts() == 0 ? null : new OrderedStep(given, this, parts, config);
             parts.transactions.setNetted(ordered != null);
         }
         try {
