@@ -11,7 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 /** Plays the worker of a task that follows the log, and shows its records as words: ID=V, -ID, or an event's name. */
 abstract class LogFixture extends SourceFixture {
 
-    private static final Set<String> ROUTINE = Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CAUGHT_UP");
+    private static final Set<String> ROUTINE =
+            Set.of("FOLLOW", "OFFSET", "COMMIT", "PROGRESS", "CONSISTENT", "CAUGHT_UP");
 
     LogFixture(TestDatabase kind) {
         super(kind);

@@ -72,6 +72,16 @@ class PostgresLogTest extends LogFixture {
     }
 
     @Test
+    void the_source_is_consistent_only_after_the_changes_during_its_load() {
+        sql("insert into t select generate_series(2, 300), 'a'");
+        source.set("batch.max.rows=2").start();
+        until("1=a");
+        sql("update t set v = 'b' where id = 300");
+
+        assertThat(words(until("CONSISTENT"))).endsWith("COMPARE 300=b");
+    }
+
+    @Test
     void the_load_has_the_rows_of_the_slots_snapshot_and_the_log_has_the_rest() {
         sql("insert into t select generate_series(2, 300), 'a'");
         source.set("batch.max.rows=2").start();
