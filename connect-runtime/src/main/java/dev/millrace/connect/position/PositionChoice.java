@@ -47,10 +47,10 @@ public final class PositionChoice {
         return writer.isMirror() && writer.states.isEmpty() ? Positions.Kind.LOADING : Positions.Kind.STEPPED;
     }
 
-    /** A job must wait neither for its own output, nor for an instance that takes no steps. */
+    /** A job that reads its own output must not wait for itself. */
     private @Nullable WriterHistory writerOf(String topic) {
         WriterHistory writer = image.writerOf(topic);
-        return writer == null || writer.name.equals(reader) || !image.deployed.knowsPositions(reader) ? null : writer;
+        return writer == null || writer.name.equals(reader) ? null : writer;
     }
 
     private Map<WriterHistory, List<String>> byWriter(Set<String> topics) {

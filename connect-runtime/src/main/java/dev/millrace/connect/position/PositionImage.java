@@ -22,14 +22,14 @@ public final class PositionImage {
         /** Returns whether the connector exists, and is still a mirror, or still none. */
         boolean exists(String connector, boolean isMirror);
 
-        /** Returns false while one of its tasks runs on a worker without positions, as in a rolling upgrade. */
-        boolean knowsPositions(String connector);
+        /** Returns false during a rolling upgrade. No claim holds then, since a task could move to a worker that leaves its step unfinished. */
+        boolean allWorkersHavePositions();
 
         /** Returns whether it is failed, paused or stopped. */
         boolean isHalted(String connector);
     }
 
-    final Deployed deployed;
+    private final Deployed deployed;
     private final Map<String, WriterHistory> writers = new HashMap<>();
     private final Map<String, Set<WriterHistory>> claimants = new HashMap<>();
     private long lastOffset = -1;
@@ -68,7 +68,7 @@ public final class PositionImage {
 
     /** Returns whether a connector has yet to claim its topics, and will. */
     public boolean lacksClaim(String connector) {
-        return !hasClaim(connector) && deployed.knowsPositions(connector);
+        return !hasClaim(connector) && deployed.allWorkersHavePositions();
     }
 
     /** Returns the claims that void all positions of these topics' writers, by connector. */
@@ -117,7 +117,7 @@ public final class PositionImage {
     private boolean isDeployed(WriterHistory writer) {
         return writer.claim != null
                 && deployed.exists(writer.name, writer.isMirror())
-                && deployed.knowsPositions(writer.name);
+                && deployed.allWorkersHavePositions();
     }
 
     /** Returns null for a topic without a writer, and for one with several, whose records no offset divides. */

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -138,6 +139,7 @@ public final class RunningWorker implements AutoCloseable {
                 ? new GroupMember(
                         config.workerId(), config.configTopic().name(), config.group(), clients.groupSettings(), clock)
                 : new SoleWorker(config.workerId());
+        Optional.ofNullable(storage.positions()).ifPresent(positions -> positions.setWorkers(group::workers));
         this.publisher = new StatusPublisher(
                 config.workerId(), config.configTopic().name(), storage, group, secrets::hide, clock);
         this.statuses = new StatusView(storage, group, config.workerId(), clock);

@@ -208,9 +208,9 @@ class PositionChoiceTest {
     }
 
     @Test
-    void nobody_waits_for_a_job_with_an_instance_of_an_earlier_release() {
+    void positions_begin_only_when_the_last_worker_is_upgraded() {
         load();
-        log.onOldWorkers.add("totals");
+        log.hasOldWorker = true;
 
         assertThat(sink.kindOf("totals")).isEqualTo(Kind.PLAIN);
         assertThat(totals.choice.kindOf("orders")).isEqualTo(Kind.PLAIN);

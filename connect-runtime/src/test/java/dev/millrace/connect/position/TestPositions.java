@@ -20,12 +20,12 @@ final class TestPositions implements PositionImage.Deployed {
     }
 
     final Set<String> halted = new HashSet<>();
-    final Set<String> onOldWorkers = new HashSet<>();
     final Set<String> deleted = new HashSet<>();
     final Map<TopicPartition, Long> ends = new HashMap<>();
     final List<Stored> records = new ArrayList<>();
     final PositionImage image = new PositionImage(this);
     long nowMs;
+    boolean hasOldWorker;
 
     final class Writer {
         final String name;
@@ -96,8 +96,8 @@ final class TestPositions implements PositionImage.Deployed {
     }
 
     @Override
-    public boolean knowsPositions(String connector) {
-        return !onOldWorkers.contains(connector);
+    public boolean allWorkersHavePositions() {
+        return !hasOldWorker;
     }
 
     @Override

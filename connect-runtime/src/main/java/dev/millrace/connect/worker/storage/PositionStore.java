@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
@@ -62,15 +63,8 @@ public final class PositionStore implements StorageLog.Reader {
         }
 
         @Override
-        public boolean knowsPositions(String connector) {
-            ConnectorPlan planned = workerId == null ? null : plan.image().connector(connector);
-            return planned == null
-                    || planned.tasks().stream().allMatch(task -> {
-                        StatusStore.Status status = statuses.of(WorkId.of(task));
-                        return status == null
-                                || status.state() != RunState.RUNNING
-                                || image.hasNote(WORKERS, status.workerId());
-                    });
+        public boolean allWorkersHavePositions() {
+            return workerId == null || workers.get().stream().allMatch(worker -> image.hasNote(WORKERS, worker));
         }
 
         private boolean hasFailed(WorkId id) {
@@ -84,6 +78,7 @@ public final class PositionStore implements StorageLog.Reader {
     private final PlanStore plan;
     private final StatusStore statuses;
     private final @Nullable String workerId;
+    private volatile Supplier<Set<String>> workers = Set::of;
     private volatile long version;
     private volatile @Nullable StorageLog log;
 
@@ -102,6 +97,11 @@ public final class PositionStore implements StorageLog.Reader {
         if (workerId != null) {
             writeNow(WORKERS, new Posting(workerId, ""));
         }
+    }
+
+    /** Takes the ids of the group's workers. The group is joined after the storage is read. */
+    public void setWorkers(Supplier<Set<String>> ofGroup) {
+        workers = ofGroup;
     }
 
     /** Voids the positions of topics that are about to be created again. Their stopped writers would notice it only at their next start. */
