@@ -104,7 +104,7 @@ public final class PositionImage {
         return writers.keySet().stream().filter(this::hasClaim).collect(Collectors.toCollection(HashSet::new));
     }
 
-    long lastOffset() {
+    public long lastOffset() {
         return lastOffset;
     }
 

@@ -78,6 +78,7 @@ public final class PositionStore implements StorageLog.Reader {
     private final PlanStore plan;
     private final StatusStore statuses;
     private final @Nullable String workerId;
+    private final Set<Long> appliedEarly = new HashSet<>();
     private volatile Supplier<Set<String>> workers = Set::of;
     private volatile long version;
     private volatile @Nullable StorageLog log;
@@ -146,11 +147,22 @@ public final class PositionStore implements StorageLog.Reader {
                     : key.kind().startsWith(NOTE) ? Posting.class : Announcement.class;
             PositionRecord value = record.value() == null ? null : JSON.readValue(record.value(), type);
             synchronized (this) {
-                image.apply(key.connector(), value, record.offset(), record.timestamp());
-                onChange();
+                if (!appliedEarly.remove(record.offset())) {
+                    image.apply(key.connector(), value, record.offset(), record.timestamp());
+                    onChange();
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Applies this worker's own record if it is the next one. Its tasks then need not wait until it is read back. */
+    private synchronized void onWritten(Key key, @Nullable PositionRecord value, RecordMetadata written) {
+        if (written.offset() == image.lastOffset() + 1) {
+            appliedEarly.add(written.offset());
+            image.apply(key.connector(), value, written.offset(), written.timestamp());
+            onChange();
         }
     }
 
@@ -189,7 +201,9 @@ public final class PositionStore implements StorageLog.Reader {
             return Objects.requireNonNull(log)
                     .append(topic, JSON.writeValueAsBytes(key), value == null ? null : JSON.writeValueAsBytes(value))
                     .whenComplete((written, failure) -> {
-                        if (failure != null) {
+                        if (failure == null) {
+                            onWritten(key, value, written);
+                        } else {
                             LOG.warn(
                                     "A position was not written: connector={} topic={} error={}",
                                     key.connector(),
